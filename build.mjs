@@ -5,10 +5,11 @@ import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { engineModule } from "./build/webAssembly.mjs";
 
 process.chdir(import.meta.dirname);
 
-const SOURCES = ["src", "models", "package.json", "build.mjs", "tsconfig.json", "tsconfig.build.json"];
+const SOURCES = ["src", "models", "package.json", "build.mjs", "build", "tsconfig.json", "tsconfig.build.json"];
 
 /** Loaded only when a picture is drawn or somebody is asked: they stay where they were installed. */
 const SELDOM = /^(vega|vega-lite|@resvg\/resvg-js|@clack\/prompts)$/;
@@ -16,6 +17,7 @@ const SELDOM = /^(vega|vega-lite|@resvg\/resvg-js|@clack\/prompts)$/;
 const PACKAGE = /^[^?]*node_modules\/(?:@[^/]+\/)?[^/]+/;
 
 const COMMAND = "dist/bin/hasim.js";
+const ENGINE = "dist/readings/simulate/engine/compiled.js";
 const LICENSES = "dist/bin/LICENSES.txt";
 
 /** A folder changes with the names in it. */
@@ -52,8 +54,10 @@ async function modules() {
       typescript: { onlyRemoveTypeImports: true, removeClassFieldsWithoutInitializer: true },
     });
     if (errors.length > 0) throw new Error(errors.map((error) => error.codeframe ?? error.message).join("\n"));
-    put(file.replace(/^src/, "dist").replace(/\.tsx?$/, ".js"), code);
+    const module = file.replace(/^src/, "dist").replace(/\.tsx?$/, ".js");
+    if (module !== join(ENGINE)) put(module, code);
   }
+  put(ENGINE, await engineModule(ENGINE));
   // What has no source any more is taken away, so that nothing goes on importing it.
   for (const file of filesIn("dist").filter((file) => /\.[jt]s$/.test(file) && !file.startsWith(join("dist/bin/")))) {
     const source = file.replace(/^dist/, "src").replace(/(\.d)?\.[jt]s$/, ".ts");
@@ -127,7 +131,14 @@ async function script(input, packages) {
   const handler = () => `
     const catalogue = { presets: new Map(${readFileSync("dist/presets.json", "utf8")}.map((one) => [one.id, one])) };
     export const loadCatalogue = () => catalogue;`;
-  const plugins = [{ name: "presets", load: { filter: { id: /library.catalogue\.js$/ }, handler } }];
+  const plugins = [
+    { name: "presets", load: { filter: { id: /library.catalogue\.js$/ }, handler } },
+    // The policy of the page lets no code be compiled.
+    {
+      name: "no WebAssembly",
+      load: { filter: { id: /engine.compiled\.js$/ }, handler: () => 'export const COMPILED = "";' },
+    },
+  ];
   const bundle = await rolldown({ input, platform: "browser", plugins, checks: { pluginTimings: false } });
   const [{ code, moduleIds }] = (await bundle.generate({ format: "iife", minify: true })).output;
   await bundle.close();

@@ -1,8 +1,7 @@
 import { studentTQuantile } from "../src/kernel/special/distributions.js";
 import { masterKey } from "../src/kernel/streams.js";
 import { Column, type Observation } from "../src/readings/simulate/observers/observation.js";
-import { Watch } from "../src/readings/simulate/observers/watch.js";
-import { Simulation } from "../src/readings/simulate/simulation.js";
+import { handlersOf, Watch } from "../src/readings/simulate/observers/watch.js";
 import { AcceleratedRun, acceleratedUnavailability } from "../src/study/method/accelerated.js";
 import { ORACLES, type Oracle } from "../test/readings/accelerate/rareOracles.js";
 import { secondsOf } from "./measure.js";
@@ -45,11 +44,10 @@ function run({ model, warmup }: Oracle, seed: string, replications: number | "au
 /** CPU seconds of an ordinary simulation for each simulated second. */
 function crudeCost({ model }: Oracle, cycle: number): number {
   const what: Observation = { warmup: 0, horizon: 2_000 * cycle, rto: Number.POSITIVE_INFINITY, rtoFrom: "disruption" };
-  const simulation = new Simulation(model, masterKey("crude"));
-  const watch = new Watch(model, what);
-  for (let r = 0; r < 10; r++) watch.replicate(simulation, r);
+  const watch = new Watch(handlersOf(model, masterKey("crude"), what), what);
+  for (let r = 0; r < 10; r++) watch.replicate(r);
   const [, seconds] = secondsOf(() => {
-    for (let r = 10; r <= 40; r++) watch.replicate(simulation, r);
+    for (let r = 10; r <= 40; r++) watch.replicate(r);
   });
   return seconds / (31 * what.horizon);
 }

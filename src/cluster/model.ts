@@ -13,6 +13,7 @@ import { unfold } from "./unfold.js";
 import { PARTS, WIRING } from "./wiring.js";
 import { causeNames } from "./work/causes.js";
 import { demandTurns } from "./work/demandTurns.js";
+import { renumberingOf } from "./work/renumbering.js";
 import { workOf } from "./work/work.js";
 
 /** What observers of paths need to know of a cluster beside its levels. */
@@ -47,6 +48,7 @@ export function clusterModel(plant: Plant, parts: readonly ClusterPart[] = PARTS
     gathers: present.some((part) => part.gathers),
     plans: present.some((part) => part.plans),
     components,
+    renumbering: renumberingOf(cluster, layout),
     newWorld(cells = new Int32Array(layout.size)) {
       const { nodes, work, membership, view } = stateOf(cluster, layout, cells);
       const prepare = (bench: Bench<Signals, Gates>): ClusterBench => {

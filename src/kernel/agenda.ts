@@ -1,3 +1,5 @@
+import { type int, withRoom } from "./portable.js";
+
 /**
  * What is due, by time: a binary heap on typed arrays that grow. Entries of equal time leave in the order of their stamps.
  * The agenda knows no owners: to cancel, let the owner's stamp move on and drop what comes out with an old one.
@@ -11,37 +13,38 @@
  */
 export class Agenda {
   /** Time of the entry last taken. */
-  takenTime = 0;
+  takenTime: number = 0;
   /** Stamp of the entry last taken. */
-  takenStamp = 0;
+  takenStamp: int = 0;
 
   private times: Float64Array;
   private slots: Int32Array;
   private ids: Int32Array;
   private stamps: Int32Array;
   /** Entries in the heap, an open root included. */
-  private count = 0;
+  private count: int = 0;
   /** 1 while the root is open. Flags are numbers here: an engine tests a field for true in many steps. */
-  private hole = 0;
+  private hole: int = 0;
   /** The entry in front: before all of the heap, in time or by its stamp. */
-  private inFront = 0;
-  private frontTime = 0;
-  private frontId = 0;
-  private frontStamp = 0;
+  private inFront: int = 0;
+  private frontTime: number = 0;
+  private frontId: int = 0;
+  private frontStamp: int = 0;
   /** The time of the entry that is walking to its place: as an argument it would be allocated. */
-  private newTime = 0;
+  private newTime: number = 0;
 
   /** `capacity` is only what room is made for at first. */
-  constructor(capacity: number) {
-    const room = Math.max(2, Math.floor(capacity));
+  constructor(capacity: int) {
+    const room = capacity > 2 ? capacity : 2;
     this.times = new Float64Array(room);
-    this.slots = Int32Array.from({ length: room }, (_, i) => i);
+    this.slots = new Int32Array(room);
     this.ids = new Int32Array(room);
     this.stamps = new Int32Array(room);
+    this.numberSlots(0);
   }
 
   /** How many entries are pending. */
-  get size(): number {
+  get size(): int {
     return this.count - this.hole + this.inFront;
   }
 
@@ -53,7 +56,7 @@ export class Agenda {
   }
 
   /** Adds an entry: `time` a number, not NaN; `id` and `stamp` 32-bit integers that `take` gives back, the stamp unlike those of its time. */
-  schedule(time: number, id: number, stamp: number): void {
+  schedule(time: number, id: int, stamp: int): void {
     if (this.comesFirst(time, stamp)) {
       if (this.inFront) this.insertFront();
       this.inFront = 1;
@@ -72,20 +75,20 @@ export class Agenda {
   }
 
   /** Is this before every entry? */
-  private comesFirst(time: number, stamp: number): boolean {
+  private comesFirst(time: number, stamp: int): boolean {
     if (this.inFront) return time < this.frontTime || (time === this.frontTime && stamp < this.frontStamp);
     if (!this.hole) return this.precedes(time, stamp, 0);
     return this.precedes(time, stamp, 1) && this.precedes(time, stamp, 2);
   }
 
   /** Is this before the entry at a place of the heap, if there is one? */
-  private precedes(time: number, stamp: number, place: number): boolean {
+  private precedes(time: number, stamp: int, place: int): boolean {
     if (place >= this.count) return true;
     const other = this.times[place];
     return time < other || (time === other && stamp < this.stamps[this.slots[place]]);
   }
 
-  private insert(id: number, stamp: number): void {
+  private insert(id: int, stamp: int): void {
     if (this.count === this.times.length && !this.hole) this.grow();
     const slot = this.slots[this.hole ? 0 : this.count];
     this.ids[slot] = id;
@@ -106,7 +109,7 @@ export class Agenda {
   }
 
   /** Removes the earliest entry and gives its id, leaving its time and stamp in takenTime and takenStamp; -1 if none. */
-  take(): number {
+  take(): int {
     if (this.inFront) {
       this.inFront = 0;
       this.takenTime = this.frontTime;
@@ -134,8 +137,9 @@ export class Agenda {
   }
 
   /** Walks from the open root down to where the entry belongs. */
-  private sink(slot: number): void {
-    const { newTime: time, times, slots, stamps, count } = this;
+  private sink(slot: int): void {
+    const { times, slots, stamps, count } = this;
+    const time = this.newTime;
     let i = 0;
     for (let child = 1; child < count; child = 2 * i + 1) {
       if (child + 1 < count) {
@@ -156,8 +160,9 @@ export class Agenda {
   }
 
   /** Walks from behind the last entry up to where the entry belongs. */
-  private rise(slot: number): void {
-    const { newTime: time, times, slots, stamps } = this;
+  private rise(slot: int): void {
+    const { times, slots, stamps } = this;
+    const time = this.newTime;
     let i = this.count++;
     while (i > 0) {
       const parent = (i - 1) >> 1;
@@ -172,17 +177,15 @@ export class Agenda {
   }
 
   private grow(): void {
-    const room = 2 * this.times.length;
-    const wider = <T extends Int32Array | Float64Array>(from: T, to: T): T => {
-      to.set(from);
-      return to;
-    };
-    this.times = wider(this.times, new Float64Array(room));
-    this.slots = wider(
-      this.slots,
-      Int32Array.from({ length: room }, (_, i) => i),
-    );
-    this.ids = wider(this.ids, new Int32Array(room));
-    this.stamps = wider(this.stamps, new Int32Array(room));
+    const { length } = this.times;
+    this.times = withRoom(this.times, length + 1);
+    this.slots = withRoom(this.slots, length + 1);
+    this.ids = withRoom(this.ids, length + 1);
+    this.stamps = withRoom(this.stamps, length + 1);
+    this.numberSlots(length);
+  }
+
+  private numberSlots(from: int): void {
+    for (let slot = from; slot < this.slots.length; slot++) this.slots[slot] = slot;
   }
 }

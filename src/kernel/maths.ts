@@ -3,10 +3,7 @@
 // Methods and coefficients follow fdlibm (Sun Microsystems 1993, freely distributable; www.netlib.org/fdlibm) and
 // its descendants in FreeBSD msun and musl; written anew for TypeScript.
 
-const float = new Float64Array(1);
-const words = new Int32Array(float.buffer);
-const HIGH = new Uint8Array(new Uint16Array([1]).buffer)[0] === 1 ? 1 : 0;
-const LOW = 1 - HIGH;
+import { highWord, type int, truncated, upperHalf, withHighWord } from "./portable.js";
 
 const LN2_HI = 6.9314718036912381649e-1;
 const LN2_LO = 1.90821492927058770002e-10;
@@ -19,21 +16,16 @@ const TWO_M1022 = 2.2250738585072014e-308;
 const SQRT_HALF = 0x3fe6a09e;
 const ONE = 0x3ff00000;
 
-/** x with the lower 32 bits of its significand cleared. */
-export function upperHalf(x: number): number {
-  float[0] = x;
-  words[LOW] = 0;
-  return float[0];
-}
-
 const POWERS_OF_TWO = new Float64Array(2046);
 for (let i = 0, power = TWO_M1022; i < POWERS_OF_TWO.length; i++, power *= 2) POWERS_OF_TWO[i] = power;
 
 /** 2^n for -1022 <= n <= 1023. From a table: a processor waits long to read as one number what it has just written as two halves. */
-const powerOfTwo = (n: number): number => POWERS_OF_TWO[1022 + n];
+function powerOfTwo(n: int): number {
+  return POWERS_OF_TWO[1022 + n];
+}
 
 /** x * 2^n for any n a result of exp or pow may need, |n| <= 2000. */
-function scaled(x: number, n: number): number {
+function scaled(x: number, n: int): number {
   if (n > 1023) return x * TWO_1023 * powerOfTwo(n - 1023 > 1023 ? 1023 : n - 1023);
   if (n >= -1022) return x * powerOfTwo(n);
   const rest = n + 969;
@@ -71,8 +63,7 @@ export function log(x: number): number {
 
 /** ln(x * 2^more) for 2^-1022 <= x < 2^1022. */
 function logTimes(x: number, more: number): number {
-  float[0] = x;
-  const nearest = ((words[HIGH] + (ONE - SQRT_HALF)) >> 20) - 1023;
+  const nearest = ((highWord(x) + (ONE - SQRT_HALF)) >> 20) - 1023;
   const k = nearest + more;
   const f = x * powerOfTwo(-nearest) - 1;
   const halfSquare = 0.5 * f * f;
@@ -89,12 +80,10 @@ export function log1p(x: number): number {
   let correction = 0;
   if (x <= -0.2928 || x >= 0.4142) {
     const u = 1 + x;
-    float[0] = u;
-    const high = words[HIGH] + (ONE - SQRT_HALF);
+    const high = highWord(u) + (ONE - SQRT_HALF);
     k = (high >> 20) - 1023;
     if (k < 54) correction = (k >= 2 ? 1 - (u - x) : x - (u - 1)) / u;
-    words[HIGH] = (high & 0xfffff) + SQRT_HALF;
-    f = float[0] - 1;
+    f = withHighWord(u, (high & 0xfffff) + SQRT_HALF) - 1;
   }
   const halfSquare = 0.5 * f * f;
   return logSeries(f, halfSquare) + (k * LN2_LO + correction) - halfSquare + f + k * LN2_HI;
@@ -117,7 +106,7 @@ function expRemainder(r: number): number {
 export function exp(x: number): number {
   if (!(x <= 709.782712893384)) return x > 0 ? Infinity : x;
   if (x < -745.1332191019411) return 0;
-  const k = (INV_LN2 * x + (x < 0 ? -0.5 : 0.5)) | 0;
+  const k = truncated(INV_LN2 * x + (x < 0 ? -0.5 : 0.5));
   const high = x - k * LN2_HI;
   const low = k * LN2_LO;
   const r = high - low;
@@ -135,7 +124,7 @@ export function expm1(x: number): number {
   let r = x;
   let c = 0;
   if (x > 0.34657359027997264 || x < -0.34657359027997264) {
-    k = (INV_LN2 * x + (x < 0 ? -0.5 : 0.5)) | 0;
+    k = truncated(INV_LN2 * x + (x < 0 ? -0.5 : 0.5));
     const high = x - k * LN2_HI;
     const low = k * LN2_LO;
     r = high - low;
@@ -179,8 +168,7 @@ export function pow(x: number, y: number): number {
     a *= TWO_54;
     n = -54;
   }
-  float[0] = a;
-  const bits = words[HIGH];
+  const bits = highWord(a);
   n += (bits >> 20) - 1023;
   const fraction = bits & 0xfffff;
   let high = fraction | ONE;
@@ -190,15 +178,12 @@ export function pow(x: number, y: number): number {
     n += 1;
     high -= 0x00100000;
   }
-  words[HIGH] = high;
-  a = float[0];
+  a = withHighWord(a, high);
   const u = a - nearer;
   const v = 1 / (a + nearer);
   const s = u * v;
   const sHigh = upperHalf(s);
-  words[HIGH] = ((high >> 1) | 0x20000000) + 0x00080000 + (nearer === 1.5 ? 0x40000 : 0);
-  words[LOW] = 0;
-  const sumHigh = float[0];
+  const sumHigh = withHighWord(0, ((high >> 1) | 0x20000000) + 0x00080000 + (nearer === 1.5 ? 0x40000 : 0));
   const sumLow = a - (sumHigh - nearer);
   const sLow = v * (u - sHigh * sumHigh - sHigh * sumLow);
   const z = s * s;

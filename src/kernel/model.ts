@@ -44,6 +44,18 @@ export interface Component {
 }
 
 /**
+ * Members whose numbers are only names, such as services that move among nodes. Worlds that differ in nothing else are made the same, so
+ * that a simulation meets few of them. The members have no activities.
+ */
+export interface Renumbering<W extends World = World> {
+  readonly group: number;
+  /** The marks whose subject is one of them. */
+  readonly marks: readonly number[];
+  /** Brings a world into the form that all like it have, and tells which members changed numbers, pair by pair. */
+  tidy(world: W, told: { exchanged(one: number, other: number): void }): void;
+}
+
+/**
  * A model: a world, the activities that change it, and the levels that observers see. Levels are functions of the
  * world, each averaged over time by every reading; causes are levels that split a second of downtime.
  */
@@ -65,6 +77,7 @@ export interface Model<W extends World = World> {
   readonly plans?: boolean;
   /** What can fail, once for each way of failing; left out by a model that does not tell. */
   readonly components?: readonly Component[];
+  readonly renumbering?: Renumbering<W> | undefined;
   /** Writes how many of each component have failed: counts[from + c] for component c. */
   countFailed?(world: W, counts: Float64Array, from: number): void;
   /** A world in which everything is new; in the cells given, all of them 0, by a model that can be part of another. */

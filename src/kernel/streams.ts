@@ -1,12 +1,5 @@
 import seedrandom from "seedrandom";
-import { Stream } from "./stream.js";
-
-/** The finaliser of MurmurHash3: a permutation of 32-bit integers in which each input bit moves every output bit. */
-function mix(h: number): number {
-  h = Math.imul(h ^ (h >>> 16), 0x85ebca6b);
-  h = Math.imul(h ^ (h >>> 13), 0xc2b2ae35);
-  return h ^ (h >>> 16);
-}
+import { KeyedStreams, mix } from "./keyedStreams.js";
 
 /** Writes a 64-bit hash of a string as two integers, over its UTF-16 code units. */
 function writeHash(text: string, into: Int32Array, at: number): void {
@@ -60,81 +53,24 @@ export class StreamNames {
   }
 }
 
-/** Stands where a stream has not been drawn from yet. */
-const UNUSED = new Stream();
-
 /**
  * Random streams by name. What stream `names[i]` gives in replication r depends on the master key, r and that name
  * alone: adding, removing or reordering names, or the order of replications, moves nobody else's draws.
  */
-export class Streams {
-  private readonly master: Int32Array;
-  private readonly hashes: Int32Array;
-  private readonly streams: Stream[];
-  /** The value of `turn` at which stream i was last seeded. */
-  private readonly seededAt: Int32Array;
-  private turn = 1;
-  private low = 0;
-  private high = 0;
-
+export class Streams extends KeyedStreams {
   constructor(master: Int32Array, names: StreamNames | readonly string[]) {
-    this.master = master.slice(0, 4);
-    this.hashes = (names instanceof StreamNames ? names : new StreamNames(names)).hashes;
-    // Of thousands of streams most are never drawn from.
-    this.streams = Array.from({ length: this.hashes.length / 2 }, () => UNUSED);
-    this.seededAt = new Int32Array(this.streams.length);
-  }
-
-  /** Moves every stream to the start of replication r, an integer from 0 to 2^53 - 1. Costs the same for any number. */
-  replication(r: number): void {
-    this.low = r | 0;
-    this.high = Math.floor(r / 4294967296) | 0;
-    this.turn = (this.turn + 1) | 0;
-  }
-
-  /** The stream named by names[i], in the present replication (0 before the first call of `replication`). */
-  of(i: number): Stream {
-    if (this.seededAt[i] !== this.turn) this.reseed(i);
-    return this.streams[i];
+    super(master.slice(0, 4), (names instanceof StreamNames ? names : new StreamNames(names)).hashes);
   }
 
   /** Where every stream stands in the present replication: four integers for each. */
   positions(): Int32Array {
-    const positions = new Int32Array(4 * this.streams.length);
-    for (let i = 0; i < this.streams.length; i++) this.of(i).save(positions, 4 * i);
+    const positions = new Int32Array(2 * this.hashes.length);
+    for (let i = 0; 4 * i < positions.length; i++) this.of(i).save(positions, 4 * i);
     return positions;
   }
 
   /** Moves every stream to where it, or its like under the same names, stood. */
   moveTo(positions: Int32Array): void {
-    for (let i = 0; i < this.streams.length; i++) this.own(i).load(positions, 4 * i);
-    this.seededAt.fill(this.turn);
-  }
-
-  private own(i: number): Stream {
-    if (this.streams[i] === UNUSED) this.streams[i] = new Stream();
-    return this.streams[i];
-  }
-
-  /**
-   * Master, name and replication through two rounds of MurmurHash3-like mixing. Every step can be undone, so under one
-   * master no two pairs (name hash, replication) share a state.
-   */
-  private reseed(i: number): void {
-    const stream = this.own(i);
-    const { master, hashes } = this;
-    let a = master[0] ^ hashes[2 * i];
-    let b = master[1] ^ hashes[2 * i + 1];
-    let c = master[2] ^ this.low;
-    let d = master[3] ^ this.high;
-    for (let round = 0; round < 2; round++) {
-      a = (a + b + c + d) | 0;
-      b = mix(b + a);
-      c = mix(c + a);
-      d = mix(d + a);
-      a = mix(a + b + c + d + 0x9e3779b9);
-    }
-    stream.seed((a + b) | 0, (b + c) | 0, (c + d) | 0, d);
-    this.seededAt[i] = this.turn;
+    for (let i = 0; 4 * i < positions.length; i++) this.unseeded(i).load(positions, 4 * i);
   }
 }

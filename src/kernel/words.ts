@@ -1,3 +1,5 @@
+import { withRoom } from "./portable.js";
+
 /** Numbers words of integers: the same letters are the same number, and a new word gets the next one, from 0 on. */
 export class Words {
   /** How many words there are. */
@@ -68,14 +70,6 @@ export class Words {
       this.table[place] = word;
     }
   }
-}
-
-/** The array, or a copy of at least twice the length when it does not hold `size` elements. */
-export function withRoom<A extends Int16Array | Int32Array | Float64Array>(array: A, size: number): A {
-  if (size <= array.length) return array;
-  const larger = new (array.constructor as new (size: number) => A)(Math.max(size, 2 * array.length));
-  larger.set(array);
-  return larger;
 }
 
 function hashed(source: Int32Array, from: number, to: number): number {

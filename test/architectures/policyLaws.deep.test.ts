@@ -13,9 +13,9 @@ import { levelVector } from "../../src/readings/enumerate/chain.js";
 import { enumerate, TooManyStates } from "../../src/readings/enumerate/enumerate.js";
 import { longRunMean, steadyState } from "../../src/readings/longRun/steadyState.js";
 import { Column } from "../../src/readings/simulate/observers/observation.js";
-import { Watch } from "../../src/readings/simulate/observers/watch.js";
 import { Simulation } from "../../src/readings/simulate/simulation.js";
 import { replicate } from "../../src/study/method/replications.js";
+import { watchOf } from "../readings/simulate/watchOf.js";
 import { contradictions } from "./countByScanning.js";
 import { type Draft, dividedDraft, POLICIES, type Policy, quicker, specOf, withModes, withTroubles } from "./specs.js";
 
@@ -67,8 +67,8 @@ const levelsOf = (model: ClusterModel, world: ReturnType<ClusterModel["newWorld"
 
 function rowOf(model: ClusterModel, scale = 1): number[] {
   const observation = { warmup: 50 * HOUR * scale, horizon: 500 * HOUR * scale, rto: HOUR * scale } as const;
-  const watch = new Watch(model, { ...observation, rtoFrom: "disruption" });
-  return [...watch.replicate(new Simulation(model, masterKey("rows")), 0)];
+  const watch = watchOf(model, "rows", { ...observation, rtoFrom: "disruption" });
+  return [...watch.replicate(0)];
 }
 
 /** Long-run means of every level; null when the chain is too large or has two long runs. */

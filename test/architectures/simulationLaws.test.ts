@@ -6,9 +6,9 @@ import type { ClusterModel } from "../../src/cluster/model.js";
 import type { Model } from "../../src/kernel/model.js";
 import { masterKey } from "../../src/kernel/streams.js";
 import { Column, type Observation } from "../../src/readings/simulate/observers/observation.js";
-import { Watch } from "../../src/readings/simulate/observers/watch.js";
 import { Simulation } from "../../src/readings/simulate/simulation.js";
 import { columns } from "../readings/simulate/columns.js";
+import { watchOf } from "../readings/simulate/watchOf.js";
 import { contradictions, countByScanning } from "./countByScanning.js";
 import { anyDraft, HOUR, isCluster, modelOf, runs, withModes, withoutShocks } from "./specs.js";
 
@@ -21,9 +21,8 @@ const observing = (scale = 1): Observation => ({
 
 /** Rows of the replications with the given numbers, in that order, as plain numbers. */
 function rowsOf(model: Model, numbers: readonly number[], scale = 1, seed = "laws"): number[][] {
-  const simulation = new Simulation(model, masterKey(seed));
-  const watch = new Watch(model, observing(scale));
-  return numbers.map((number) => [...watch.replicate(simulation, number)]);
+  const watch = watchOf(model, seed, observing(scale));
+  return numbers.map((number) => [...watch.replicate(number)]);
 }
 
 const level = (model: Model, row: readonly number[], name: string): number =>
@@ -141,8 +140,8 @@ const laws = (share: number) => (architecture: Architecture) => {
           seconds[moment] += simulation.due - simulation.now;
           simulation.step();
         }
-        const watch = new Watch(model, { ...observing(), warmup: 0, horizon: simulation.now });
-        const row = [...watch.replicate(new Simulation(model, masterKey("twin")), 0)];
+        const watch = watchOf(model, "twin", { ...observing(), warmup: 0, horizon: simulation.now });
+        const row = [...watch.replicate(0)];
         const { up, degraded, out } = seconds;
         expect(level(model, row, "down")).toBeCloseTo(out, 3);
         expect(level(model, row, "degraded")).toBeCloseTo(degraded, 3);

@@ -1,13 +1,11 @@
 import { expect } from "vitest";
 import type { ClusterModel } from "../../src/cluster/model.js";
-import { masterKey } from "../../src/kernel/streams.js";
 import { levelVector } from "../../src/readings/enumerate/chain.js";
 import { enumerate } from "../../src/readings/enumerate/enumerate.js";
 import { longRunMean, steadyState } from "../../src/readings/longRun/steadyState.js";
 import { Column } from "../../src/readings/simulate/observers/observation.js";
-import { Watch } from "../../src/readings/simulate/observers/watch.js";
-import { Simulation } from "../../src/readings/simulate/simulation.js";
 import { designOf } from "../../src/study/answer.js";
+import { watchOf } from "../readings/simulate/watchOf.js";
 import { scenario } from "../scenario/catalogue.js";
 
 const HOUR = 3600;
@@ -57,9 +55,8 @@ export function standardErrorsApart(text: string, runs = 40, hours = 20_000): nu
   const model = modelOf(text);
   const exact = solve(text).down!;
   const observation = { warmup: 500 * HOUR, horizon: hours * HOUR, rto: HOUR, rtoFrom: "disruption" } as const;
-  const watch = new Watch(model, observation);
-  const simulation = new Simulation(model, masterKey("votes"));
-  const shares = Array.from({ length: runs }, (_, r) => [...watch.replicate(simulation, r)][Column.LEVELS]!).map(
+  const watch = watchOf(model, "votes", observation);
+  const shares = Array.from({ length: runs }, (_, r) => [...watch.replicate(r)][Column.LEVELS]!).map(
     (seconds) => seconds / (hours * HOUR),
   );
   const mean = shares.reduce((sum, x) => sum + x, 0) / runs;

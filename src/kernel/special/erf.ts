@@ -1,4 +1,5 @@
-import { exp, polynomial, upperHalf } from "../maths.js";
+import { exp, polynomial } from "../maths.js";
+import { upperHalf } from "../portable.js";
 
 // From +, -, *, / and the functions of maths.ts, so that every engine gives the same bits; methods and coefficients as there.
 

@@ -1,9 +1,7 @@
-import { Durations } from "../../kernel/estimators/durations/durations.js";
 import { remembered } from "../../kernel/remembered.js";
 import { masterKey } from "../../kernel/streams.js";
 import { type Begun, pool, task } from "../../kernel/tasks/task.js";
-import { Watch } from "../../readings/simulate/observers/watch.js";
-import { Simulation } from "../../readings/simulate/simulation.js";
+import { handlersOf, Watch } from "../../readings/simulate/observers/watch.js";
 import type { Seen } from "../../study/method/watched.js";
 
 interface Replication {
@@ -16,19 +14,17 @@ const LEAST = 10;
 const SHARE = 1 / 4;
 
 /** A race reads no durations, and hundreds that each kept their own would fill the memory. */
-const UNREAD = new Durations();
-
 const watching = remembered(
   ({ model, observation, seed }: Seen) =>
-    [new Watch(model, observation, () => UNREAD), new Simulation(model, masterKey(seed))] as const,
+    new Watch(handlersOf(model, masterKey(seed), observation), observation, false),
   new WeakMap(),
 );
 
 const blockOf = task("decades", (seen: Seen, from: number, count: number): Replication[] => {
-  const [watch, simulation] = watching(seen);
+  const watch = watching(seen);
   return Array.from({ length: count }, (_, i) => ({
-    row: watch.replicate(simulation, from + i).slice(),
-    worstOfYears: watch.paths.worstOfYears.slice(),
+    row: watch.replicate(from + i).slice(),
+    worstOfYears: watch.worstOfYears.slice(),
   }));
 });
 

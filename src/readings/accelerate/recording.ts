@@ -3,12 +3,10 @@ import type { Acceleration } from "./accelerate.js";
 // A sum of floats depends on its order. So a replication that is made elsewhere brings along all that it adds to sums over replications,
 // and these are taken in one place.
 
-const durationsOf = ({ tally: { paths } }: Acceleration) => [paths.detection, paths.recovery, paths.outage];
-
 /** Makes a replication for another reading: its row, its counts, then terms and durations, each list after its length. */
 export function record(reading: Acceleration, replication: number): Float64Array {
   const { tally, terms } = reading;
-  const taped = [terms, ...durationsOf(reading)];
+  const taped = [terms, ...tally.durations];
   for (const one of taped) one.tape = [];
   reading.lost = reading.excursions = reading.outages = 0;
   const row = reading.replicate(replication);
@@ -30,7 +28,7 @@ export function replay(reading: Acceleration, replication: number, recorded: Flo
   reading.excursions += recorded[at++]!;
   reading.outages += recorded[at++]!;
   for (let left = recorded[at++]!; left > 0; left--) terms.add(recorded[at++]!);
-  for (const { weighted } of durationsOf(reading))
+  for (const { weighted } of tally.durations)
     for (let left = recorded[at++]!; left > 0; left -= 2) weighted.add(recorded[at++]!, recorded[at++]!, replication);
   return recorded.subarray(0, tally.row.length);
 }

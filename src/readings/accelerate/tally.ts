@@ -2,6 +2,7 @@ import { WeightedDurations } from "../../kernel/estimators/durations/weightedDur
 import { DOWN, type Model } from "../../kernel/model.js";
 import { Column, type Observation, YEAR } from "../simulate/observers/observation.js";
 import { type Collector, Paths } from "../simulate/observers/paths.js";
+import { rtoOf, sightOf } from "../simulate/observers/sight.js";
 import type { Listener } from "../simulate/simulation.js";
 import type { Course } from "./course.js";
 
@@ -43,7 +44,8 @@ class Waiting implements Collector {
  */
 export class Tally implements Listener {
   readonly row: Float64Array;
-  readonly paths: Paths<Waiting>;
+  /** Of detections, recoveries and outages. */
+  readonly durations = [new Waiting(), new Waiting(), new Waiting()] as const;
   replication = 0;
   /** Has the present excursion had an outage? */
   hasFailed = false;
@@ -54,12 +56,12 @@ export class Tally implements Listener {
   firstHalf = false;
 
   private readonly model: Model;
+  private readonly paths: Paths<Waiting>;
   private readonly best: Float64Array;
   private readonly firstCause: number;
   /** What the paths have added since the last look, before it is weighted. */
   private readonly fresh: Float64Array;
   private readonly written: number[] = [];
-  private readonly clock = { now: 0 };
   private course: Course;
   private origin = 0;
   private down = false;
@@ -67,7 +69,7 @@ export class Tally implements Listener {
   private hasHeard = false;
   private downSince = 0;
 
-  constructor(course: Course, { rto, rtoFrom, charges }: Observation) {
+  constructor(course: Course, what: Observation) {
     const { model } = course;
     this.model = model;
     this.course = course;
@@ -77,9 +79,10 @@ export class Tally implements Listener {
     this.row = new Float64Array(this.firstCause + model.causes.length);
     this.fresh = new Float64Array(this.row.length);
     // An excursion has no months and no years.
-    const ofEach = charges && { ...charges, credits: undefined };
-    const what = { warmup: 0, horizon: FOR_EVER, rto, rtoFrom, charges: ofEach };
-    this.paths = new Paths(model, what, this.fresh, () => new Waiting(), 0);
+    this.paths = new Paths(this.fresh, ...sightOf(model, { ...what, horizon: FOR_EVER }, 0));
+    if (what.charges) this.paths.bill = { wasDown() {}, dearerBy: what.charges.dearerBy };
+    this.paths.rto.set(rtoOf(what));
+    this.paths.durations.push(...this.durations);
     this.paths.written = this.written;
   }
 
@@ -90,7 +93,7 @@ export class Tally implements Listener {
     this.origin = course.now;
     this.down = false;
     this.hasFailed = false;
-    this.paths.begin(this.clock);
+    this.paths.begin(0);
   }
 
   /** A replication begins. */
@@ -102,7 +105,7 @@ export class Tally implements Listener {
   }
 
   heard(mark: number, subject: number): void {
-    this.clock.now = this.course.now - this.origin;
+    this.paths.now = this.course.now - this.origin;
     this.paths.heard(mark, subject);
     this.hasHeard = true;
   }
@@ -126,7 +129,7 @@ export class Tally implements Listener {
   /** An event has happened: outages begin, or end and count. */
   look(weight: number): void {
     const now = this.course.now - this.origin;
-    this.clock.now = now;
+    this.paths.now = now;
     const down = this.course.levels[DOWN]! > 0;
     if (down !== this.down) {
       this.down = down;
@@ -136,10 +139,7 @@ export class Tally implements Listener {
       this.hasHeard = true;
     }
     if (!this.hasHeard) return;
-    const { paths } = this;
-    paths.detection.count(weight, this.replication);
-    paths.recovery.count(weight, this.replication);
-    paths.outage.count(weight, this.replication);
+    for (let i = 0; i < this.durations.length; i++) this.durations[i]!.count(weight, this.replication);
     this.hasHeard = false;
     for (let column = FIRST_PATH; column <= LAST_PATH; column++) this.weigh(column, weight);
     while (this.written.length > 0) this.weigh(this.written.pop()!, weight);

@@ -1,7 +1,7 @@
 import { Mark } from "../../cluster/vocabulary.js";
 import { DOWN, type Model } from "../../kernel/model.js";
+import { withRoom } from "../../kernel/portable.js";
 import { TooMuch } from "../../kernel/tooMuch.js";
-import { withRoom } from "../../kernel/words.js";
 import type { World } from "../../kernel/world.js";
 import { Canon } from "./canon.js";
 import { type Chain, componentLevel } from "./chain.js";

@@ -90,15 +90,15 @@ export class AcceleratedRun {
       progress(rows.length, wanted, soFar);
     }
     blocks.drop();
-    const { paths } = reading.tally;
+    const [detection, recovery, outage] = reading.tally.durations;
     return {
       replications: rows.length,
       observation,
       levelNames: [...model.levels, ...model.causes],
       durations: {
-        detection: paths.detection.weighted,
-        recovery: paths.recovery.weighted,
-        outage: paths.outage.weighted,
+        detection: detection.weighted,
+        recovery: recovery.weighted,
+        outage: outage.weighted,
       },
       failed: Float64Array.from(begun.failed),
       failedSeconds: Float64Array.from(begun.failedSeconds),

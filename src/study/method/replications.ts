@@ -5,7 +5,7 @@ import { downtimeInterval } from "../../kernel/estimators/means/positiveTotal.js
 import { FIRST_LOOK, nextLook, precisionReached } from "../../kernel/estimators/stopping.js";
 import { compensatedSum } from "../../kernel/estimators/sum.js";
 import { DOWN, type Model } from "../../kernel/model.js";
-import { Column, type Observation, UNSEEN_OUTAGE } from "../../readings/simulate/observers/observation.js";
+import { Collected, Column, type Observation, UNSEEN_OUTAGE } from "../../readings/simulate/observers/observation.js";
 import type { Watch } from "../../readings/simulate/observers/watch.js";
 import { mostEvents, type Pace } from "../../readings/simulate/tooManyEvents.js";
 import { isOver, type Progress, type TimeLimit } from "./ask.js";
@@ -51,7 +51,7 @@ export class Replications {
   ) {
     this.watched = new Watched({ model, observation, seed: plan.seed, byYear: plan.byYear });
     this.watch = this.watched.watch;
-    this.rows = new Rows(this.watch.width);
+    this.rows = new Rows(this.watch.row.length);
   }
 
   get done(): number {
@@ -79,7 +79,7 @@ export class Replications {
    * service, for each class of disruption; seconds, 0 where nothing was down.
    */
   get worstOfYears(): Float64Array {
-    return this.watch.paths.worstOfYears;
+    return this.watch.worstOfYears;
   }
 
   /** Of the newest one, seconds down and the money that they cost in each whole year, averaged over the services. */
@@ -130,11 +130,17 @@ export class Replications {
   /** What there is so far. */
   sample(): Sample {
     const { counted, plan } = this;
-    const { paths, recoveries, yearly, yearlyCost } = this.watched.settled();
-    const { detection, recovery, outage } = paths;
+    const all = this.watched.settled().durations();
     return {
       ...counted,
-      durations: { detection, recovery, outage, recoveries, yearly, yearlyCost },
+      durations: {
+        detection: all[Collected.DETECTION]!,
+        recovery: all[Collected.RECOVERY]!,
+        outage: all[Collected.OUTAGE]!,
+        recoveries: all.slice(Collected.RECOVERY_OF, Collected.YEARLY),
+        yearly: all[Collected.YEARLY]!,
+        yearlyCost: all[Collected.YEARLY_COST]!,
+      },
       cut: counted.replications === 0 || !preciseEnough(counted, plan),
     };
   }

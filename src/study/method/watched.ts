@@ -1,11 +1,9 @@
-import type { Durations } from "../../kernel/estimators/durations/durations.js";
 import type { Model } from "../../kernel/model.js";
 import { remembered } from "../../kernel/remembered.js";
 import { masterKey } from "../../kernel/streams.js";
 import { task } from "../../kernel/tasks/task.js";
 import type { Observation } from "../../readings/simulate/observers/observation.js";
-import { Watch } from "../../readings/simulate/observers/watch.js";
-import { Simulation } from "../../readings/simulate/simulation.js";
+import { handlersOf, Watch } from "../../readings/simulate/observers/watch.js";
 import type { Pace } from "../../readings/simulate/tooManyEvents.js";
 import { Blocks } from "./blocks.js";
 
@@ -24,36 +22,37 @@ interface Block {
   readonly durations: readonly Float64Array[];
 }
 
-const simulationOf = remembered(({ model, seed }: Seen) => new Simulation(model, masterKey(seed)), new WeakMap());
+const handlersFor = remembered(
+  ({ model, seed, observation }: Seen) => handlersOf(model, masterKey(seed), observation),
+  new WeakMap(),
+);
 
-const shownBy = ({ row, paths, downOfYears, costOfYears }: Watch, { byYear }: Seen): Float64Array[] =>
-  byYear ? [row, paths.worstOfYears, downOfYears, costOfYears] : [row];
+const watchOf = (seen: Seen): Watch => new Watch(handlersFor(seen), seen.observation);
+const watchOfBlocks = remembered(watchOf, new WeakMap());
 
-const durationsOf = ({ paths, recoveries, yearly, yearlyCost }: Watch): Durations[] => [
-  ...[paths.detection, paths.recovery, paths.outage, yearly, yearlyCost],
-  ...recoveries,
-];
+const shownBy = ({ row, worstOfYears, downOfYears, costOfYears }: Watch, { byYear }: Seen): Float64Array[] =>
+  byYear ? [row, worstOfYears, downOfYears, costOfYears] : [row];
 
 const blockOf = task("replications", (seen: Seen, from: number, count: number): Block => {
-  const simulation = simulationOf(seen);
-  const watch = new Watch(seen.model, seen.observation);
+  const watch = watchOfBlocks(seen);
+  // Those of a block that ended in an error.
+  watch.takeDurations();
   const lists = shownBy(watch, seen);
   const shown = new Float64Array(count * lists.reduce((sum, { length }) => sum + length, 0));
   for (let r = from, at = 0; r < from + count; r++) {
-    watch.replicate(simulation, r);
+    watch.replicate(r);
     for (const list of lists) {
       shown.set(list, at);
       at += list.length;
     }
   }
-  return { shown, durations: durationsOf(watch).map((one) => one.packed()) };
+  return { shown, durations: watch.takeDurations().map((one) => one.packed()) };
 });
 
 /** Replications 0, 1, 2… as one watch sees them, whoever has simulated them. */
 export class Watched {
   readonly watch: Watch;
   readonly blocks: Blocks<Block>;
-  private readonly simulation: Simulation;
   private readonly lists: readonly Float64Array[];
   private done = 0;
   /** The block that is being read, its first replication, and the place in it. */
@@ -62,8 +61,7 @@ export class Watched {
   private at = 0;
 
   constructor(seen: Seen) {
-    this.simulation = simulationOf(seen);
-    this.watch = new Watch(seen.model, seen.observation);
+    this.watch = watchOf(seen);
     this.lists = shownBy(this.watch, seen);
     this.blocks = new Blocks((from, count) => blockOf(seen, from, count));
   }
@@ -76,7 +74,7 @@ export class Watched {
       this.at = 0;
     }
     if (this.block) this.read(this.block);
-    else this.watch.replicate(this.simulation, this.done, pace);
+    else this.watch.replicate(this.done, pace);
     this.done++;
     return this.watch.row;
   }
@@ -84,7 +82,7 @@ export class Watched {
   /** The watch with the durations of all so far. Those of a block cannot be taken apart: what has been read of it is simulated again. */
   settled(): Watch {
     this.blocks.drop();
-    for (let r = this.from; this.block && r < this.done; r++) this.watch.replicate(this.simulation, r);
+    for (let r = this.from; this.block && r < this.done; r++) this.watch.replicate(r);
     this.block = null;
     return this.watch;
   }
@@ -95,7 +93,7 @@ export class Watched {
       this.at += list.length;
     }
     if (this.at < shown.length) return;
-    for (const [i, one] of durationsOf(this.watch).entries()) one.addPacked(durations[i]!);
+    for (const [i, one] of this.watch.durations().entries()) one.addPacked(durations[i]!);
     this.block = null;
   }
 }

@@ -12,11 +12,11 @@ import { weibull } from "../../../src/kernel/laws/weibull.js";
 import { DOWN, type Model } from "../../../src/kernel/model.js";
 import { masterKey } from "../../../src/kernel/streams.js";
 import { layOut } from "../../../src/kernel/world.js";
-import { Column, type Observation, YEAR } from "../../../src/readings/simulate/observers/observation.js";
-import { Watch } from "../../../src/readings/simulate/observers/watch.js";
+import { Collected, Column, type Observation, YEAR } from "../../../src/readings/simulate/observers/observation.js";
 import { Simulation } from "../../../src/readings/simulate/simulation.js";
 import fixture from "../../fixtures/exactCases.json" with { type: "json" };
 import { referencePlant } from "../referenceSpecs.js";
+import { watchOf } from "./watchOf.js";
 
 const HOUR = 3600;
 const cases: Record<string, { model: string; parameters: Record<string, number>; exact: Record<string, number> }> =
@@ -27,9 +27,8 @@ function observation(hours: number, warmup = 0): Observation {
 }
 
 function rows(model: Model, seed: string, what: Observation, replications: readonly number[]): Map<number, number[]> {
-  const simulation = new Simulation(model, masterKey(seed));
-  const watch = new Watch(model, what);
-  return new Map(replications.map((r) => [r, [...watch.replicate(simulation, r)]]));
+  const watch = watchOf(model, seed, what);
+  return new Map(replications.map((r) => [r, [...watch.replicate(r)]]));
 }
 
 /** Case L2 of the reference models, failing often, with laws that are not memoryless and one that takes no time. */
@@ -82,15 +81,14 @@ const lasting = (hours: number) => deterministic({ value: hours * HOUR });
 describe("a replication", () => {
   it("follows an outage that is in progress at the horizon to its end", () => {
     const model = machine(lasting(80), lasting(50));
-    const watch = new Watch(model, observation(100));
-    const simulation = new Simulation(model, masterKey("s"));
-    const row = watch.replicate(simulation, 0);
+    const watch = watchOf(model, "s", observation(100));
+    const row = watch.replicate(0);
     expect(row[Column.OUTAGES]).toBe(1);
     expect(row[Column.OUTAGE_SECONDS]).toBe(50 * HOUR);
     expect(row[Column.SERVICE_OUTAGES]).toBe(1);
     expect(row[Column.SERVICE_SECONDS]).toBe(50 * HOUR);
     expect(row[Column.LEVELS + DOWN]).toBe(20 * HOUR);
-    expect(watch.paths.outage.max).toBe(50 * HOUR);
+    expect(watch.durations()[Collected.OUTAGE].max).toBe(50 * HOUR);
   });
 
   it("does not count an outage that was in progress when the long run began", () => {
@@ -103,9 +101,14 @@ describe("a replication", () => {
   it("charges downtime to the year it falls in, also after years without any", () => {
     const yearInHours = YEAR / HOUR;
     const model = machine(lasting(3.75 * yearInHours), lasting(0.5 * yearInHours));
-    const watch = new Watch(model, observation(6 * yearInHours));
-    watch.replicate(new Simulation(model, masterKey("s")), 0);
-    expect(watch.yearly.bins().map(({ min, count }) => [min / YEAR, count])).toEqual([
+    const watch = watchOf(model, "s", observation(6 * yearInHours));
+    watch.replicate(0);
+    expect(
+      watch
+        .durations()
+        [Collected.YEARLY].bins()
+        .map(({ min, count }) => [min / YEAR, count]),
+    ).toEqual([
       [0, 4],
       [0.25, 2],
     ]);
@@ -163,8 +166,8 @@ describe("rows of replications", () => {
             into[cluster.levels.length] = isFull && slotsIn[Role.ACTIVE]! >= need ? 1 : 0;
           },
         };
-        const watch = new Watch(withUp, what);
-        const row = watch.replicate(new Simulation(withUp, masterKey("s")), replication);
+        const watch = watchOf(withUp, "s", what);
+        const row = watch.replicate(replication);
         const time = (level: string) => row[Column.LEVELS + levels.indexOf(level)]!;
         expect((time("up") + time("degraded") + time("down")) / what.horizon).toBeCloseTo(1, 12);
       }),

@@ -1,4 +1,5 @@
 import type { Interval } from "../interval.js";
+import { AT_LEAST, BINS, Bins, GREATEST, LEAST, PACKED, WIDTH } from "./bins.js";
 import { quantileRank, quantileRanks } from "./quantileRanks.js";
 
 /** One bin. */
@@ -11,25 +12,6 @@ export interface DurationBin {
   readonly atLeast: number;
 }
 
-/**
- * A power of two, cut into 256 bins. What belongs to a bin lies together, so that adding touches one line of the cache:
- * its count, its least, its greatest, and how many are as short as the least.
- */
-type Octave = Float64Array;
-
-const BINS = 256;
-const OCTAVES = 2048;
-const WIDTH = 4;
-const LEAST = 1;
-const GREATEST = 2;
-const AT_LEAST = 3;
-/** Numbers of a packed bin: its key, and these. */
-const PACKED = 1 + WIDTH;
-
-const EMPTY: Octave = new Float64Array(WIDTH * BINS).map((_, at) =>
-  at % WIDTH === LEAST ? Number.POSITIVE_INFINITY : 0,
-);
-
 const binAt = (packed: Float64Array, at: number): DurationBin => ({
   key: packed[at],
   count: packed[at + 1],
@@ -38,46 +20,18 @@ const binAt = (packed: Float64Array, at: number): DurationBin => ({
   atLeast: packed[at + 1 + AT_LEAST],
 });
 
-/** The same but for the rounding of the moments between which they lie. */
-export const isSame = (a: number, b: number): boolean => Math.fround(a) === Math.fround(b);
-
-const bits = new Float64Array(1);
-const words = new Uint32Array(bits.buffer);
-bits[0] = 1;
-const HIGH_WORD = words[1] !== 0 ? 1 : 0;
-
 /**
  * A collection of durations in seconds (≥ 0) from which quantiles are read. A bin is the exponent and the first 8 bits of
  * the mantissa of the number, so it is 0.4 % wide at every scale; each keeps its count, least and greatest, and how many are as short as
  * the least, so that a constant comes out exactly, also where some last a little longer. What it says depends only on which durations were added, never on their order or on how parts were
  * merged. For that reason it knows no mean: a sum of floats depends on its order.
  */
-export class Durations {
-  private readonly octaves: (Octave | undefined)[] = new Array(OCTAVES);
-  /** The exponents of those that there are, rising. */
-  private readonly opened: number[] = [];
+export class Durations extends Bins {
   private total = 0;
 
-  /** Adds a duration, as often as told. @throws RangeError when it is negative or not a number. */
-  add(seconds: number, times = 1): void {
-    // Small enough to be compiled into every caller: a number that passes through a call is put on the heap.
-    bits[0] = seconds + 0;
-    this.addBits(times);
-  }
-
-  private addBits(times: number): void {
-    const value = bits[0];
-    if (!(value >= 0)) throw new RangeError(`a duration is zero or more, not ${bits[0]}`);
-    const key = words[HIGH_WORD] >>> 12;
-    const octave = this.octaves[key >>> 8] ?? this.openOctave(key >>> 8);
-    const bin = WIDTH * (key & 255);
-    octave[bin] += times;
-    const least = octave[bin + LEAST];
-    if (isSame(value, least)) octave[bin + AT_LEAST] += times;
-    else if (value < least) octave[bin + AT_LEAST] = times;
-    if (value < least) octave[bin + LEAST] = value;
-    if (value > octave[bin + GREATEST]) octave[bin + GREATEST] = value;
-    this.total += times;
+  protected override addBin(key: number, count: number, min: number, max: number, atLeast: number): void {
+    super.addBin(key, count, min, max, atLeast);
+    this.total += count;
   }
 
   /** How many were added. */
@@ -128,39 +82,20 @@ export class Durations {
   packed(): Float64Array {
     const packed = new Float64Array(PACKED * BINS * this.opened.length);
     let end = 0;
-    for (const exponent of this.opened) {
-      const octave = this.octaves[exponent]!;
-      for (let bin = 0; bin < BINS; bin++) {
-        if (octave[WIDTH * bin] === 0) continue;
-        packed[end++] = exponent * BINS + bin;
-        for (let i = 0; i < WIDTH; i++) packed[end++] = octave[WIDTH * bin + i];
-      }
-    }
+    for (const exponent of this.opened) end = this.pack(exponent, packed, end);
     return packed.slice(0, end);
   }
 
   /** Adds everything that another has packed. */
   addPacked(packed: Float64Array): void {
-    for (let at = 0; at < packed.length; at += PACKED) this.addBin(binAt(packed, at));
-  }
-
-  private addBin({ key, count, min, max, atLeast }: DurationBin): void {
-    const octave = this.octaves[key >>> 8] ?? this.openOctave(key >>> 8);
-    const bin = WIDTH * (key & 255);
-    octave[bin] += count;
-    const least = octave[bin + LEAST];
-    if (isSame(min, least)) octave[bin + AT_LEAST] += atLeast;
-    else if (min < least) octave[bin + AT_LEAST] = atLeast;
-    octave[bin + LEAST] = Math.min(least, min);
-    octave[bin + GREATEST] = Math.max(octave[bin + GREATEST], max);
-    this.total += count;
-  }
-
-  private openOctave(exponent: number): Octave {
-    const octave = EMPTY.slice();
-    this.opened.splice(this.opened.findLastIndex((lower) => lower < exponent) + 1, 0, exponent);
-    this.octaves[exponent] = octave;
-    return octave;
+    for (let at = 0; at < packed.length; at += PACKED)
+      this.addBin(
+        packed[at],
+        packed[at + 1],
+        packed[at + 1 + LEAST],
+        packed[at + 1 + GREATEST],
+        packed[at + 1 + AT_LEAST],
+      );
   }
 
   /** The rank-th shortest; those longer than the least of their bin are spread evenly between it and the greatest. */

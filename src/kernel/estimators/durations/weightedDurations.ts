@@ -1,6 +1,6 @@
 import type { Interval } from "../interval.js";
 import { ratioInterval } from "../means/ratio.js";
-import { isSame } from "./durations.js";
+import { isSame } from "./bins.js";
 
 /** Replications are dealt out to so many groups, whose spread tells how sure a quantile is. */
 const GROUPS = 32;

@@ -1,5 +1,5 @@
-import { LOSS_KINDS } from "../../../cluster/disruption/dataLoss.js";
-import { DISRUPTION_CLASSES } from "../../../cluster/disruption/disruptionClass.js";
+import { LOSS_KINDS, lossKinds } from "../../../cluster/disruption/dataLoss.js";
+import { classNumber, DISRUPTION_CLASSES } from "../../../cluster/disruption/disruptionClass.js";
 import type { Account } from "./account.js";
 
 /** A year is 8 766 h, in seconds. */
@@ -57,7 +57,26 @@ export interface Charges {
   readonly credits?: { readonly period: number; priceOf(seconds: number): number } | undefined;
 }
 
-const CLASSES = DISRUPTION_CLASSES.length;
+export const CLASSES = DISRUPTION_CLASSES.length;
+/** The class of disruption to which a model loses that tells of none. */
+export const NODE = classNumber("node");
+/** By kind of loss: 1 where data is lost with what kept it. */
+export const IS_WITH_WHAT_KEPT_IT = new Int32Array(LOSS_KINDS);
+for (const kind of [...lossKinds("storage"), ...lossKinds("everything")]) IS_WITH_WHAT_KEPT_IT[kind] = 1;
+
+/** Durations that are collected over replications, by their places in a list. */
+export const Collected = {
+  DETECTION: 0,
+  RECOVERY: 1,
+  OUTAGE: 2,
+  /** How long a service took to be back, as the objective counts it: here, and on for the number of classes of disruption. */
+  RECOVERY_OF: 3,
+  /** Service-seconds down, over the number of services, in each whole year of the long run. */
+  YEARLY: 3 + CLASSES,
+  /** Money that the outages of each of these years cost; none where nobody says what they cost. */
+  YEARLY_COST: 4 + CLASSES,
+} as const;
+
 /** The first column of those by class of disruption. */
 const BY_CLASS = 24;
 

@@ -1,11 +1,6 @@
-import { lossKinds } from "../../../cluster/disruption/dataLoss.js";
-import { classNumber, DISRUPTION_CLASSES } from "../../../cluster/disruption/disruptionClass.js";
 import { Mark } from "../../../cluster/vocabulary.js";
-import type { Durations } from "../../../kernel/estimators/durations/durations.js";
-import type { Model } from "../../../kernel/model.js";
-import type { Listener } from "../simulation.js";
-import { Column, type Observation, YEAR } from "./observation.js";
-import { Periods } from "./periods.js";
+import { type int, truncated } from "../../../kernel/portable.js";
+import { CLASSES, Collected, Column, IS_WITH_WHAT_KEPT_IT, NODE, YEAR } from "./observation.js";
 
 // Constants of this module, not fields of another's object: the compiler then knows their values in the hot paths.
 const { FAULT, DETECTED, LOST, DECLARED, RESTORED, PLANNED, SPLIT, SITE_DECLARED, SITE_TAKEN, DISRUPTED, DATA_LOST } =
@@ -35,58 +30,44 @@ const {
   STRIKES_OF,
   DEARER,
 } = Column;
-const CLASSES = DISRUPTION_CLASSES.length;
-/** What a model that tells of no disruptions loses. */
-const NODE = classNumber("node");
-/** Losses of data with what kept it. */
-const WITH_WHAT_KEPT_IT = [...lossKinds("storage"), ...lossKinds("everything")];
-const NEVER = -1;
+const { DETECTION, RECOVERY, OUTAGE, RECOVERY_OF } = Collected;
+const NEVER: number = -1;
 
 /** What lasts longer than a year is met in the next one too, and so on. */
-const yearsAfterFirst = (seconds: number): number => (seconds < YEAR ? 0 : Math.floor(seconds / YEAR));
+function yearsAfterFirst(seconds: number): number {
+  return seconds < YEAR ? 0 : Math.floor(seconds / YEAR);
+}
 
 /** What durations go to, one by one. */
 export interface Collector {
   add(seconds: number): void;
 }
 
+/** Says what outages cost. */
+export interface Bill {
+  /** A service was down from one time to another, perhaps outside the long run. */
+  wasDown(service: int, from: number, until: number): void;
+  /** What an outage of so many seconds costs beyond the price of these. */
+  dearerBy(seconds: number): number;
+}
+
 /**
  * Figures that have a duration: from a fault to its declaration, from there to the service restored, and outages of
  * each service from beginning to end. What begins in the long run is followed to its end, past the horizon too.
  */
-export class Paths<D extends Collector = Durations> implements Listener {
-  readonly detection: D;
-  readonly recovery: D;
-  readonly outage: D;
-  /** By class of disruption how long a service took to be back, as the objective counts it; what went on meanwhile is not among them. */
-  private readonly recoveries: readonly Collector[];
+export class Paths<D extends Collector> {
+  /** The moment at which marks are heard, as told. */
+  now: number = 0;
   /** Outages of a service that are still going on and will count. */
-  open = 0;
+  open: int = 0;
   /** For who gives a list: which of the many columns from `OUTAGES_OF` on have been added to. */
-  written: number[] | null = null;
-
-  private readonly what: Observation;
-  private readonly row: Float64Array;
-  private readonly marked: boolean;
-  /** The long run of the present replication. */
-  private from = 0;
-  private end = 0;
-  private readonly fromDisruption: boolean;
-  private readonly faultAt: Float64Array;
-  private readonly lostAt: Float64Array;
-  private readonly declaredAt: Float64Array;
-  /** Of each service when it last violated the objective, then of each class when it last did because of that. */
-  private readonly violatedAt: Float64Array;
-  /** When planned work was last begun before a service was lost: at that very moment, its loss is no violation. */
-  private readonly plannedAt: Float64Array;
-  /** Longest recovery time by class of disruption. */
-  private readonly rto: readonly number[];
-  /** The class of what is lost this moment, and of what each service was lost to. */
-  private disruption = NODE;
-  private readonly lostTo: Int32Array;
-  /** When a disruption last struck, and its class. */
-  private struckAt = NEVER;
-  private struckBy = NODE;
+  written: int[] | null = null;
+  /** Null: nobody asks. */
+  bill: Bill | null = null;
+  /** By `Collected`, as far as they are wanted. */
+  readonly durations: D[] = [];
+  /** Longest recovery time by class of disruption, as told. */
+  readonly rto: Float64Array = new Float64Array(CLASSES);
   /**
    * Of each service and whole year of the long run, and in it of each class of disruption, the longest recovery from an outage
    * that began then. Seconds.
@@ -94,48 +75,50 @@ export class Paths<D extends Collector = Durations> implements Listener {
   readonly worstOfYears: Float64Array;
   /** Of each whole year of the long run the money that outages which began in it cost beyond the price of their seconds. */
   readonly dearerOfYears: Float64Array;
-  /** Downtime by the month or year, where that is paid for. */
-  readonly periods: Periods | null;
-  private readonly years: number;
-  private lastDeclared = NEVER;
-  private lastPlanned = NEVER;
-  private clock: { readonly now: number } = { now: 0 };
 
+  /** The long run of the present replication. */
+  private from: number = 0;
+  private end: number = 0;
+  private readonly faultAt: Float64Array;
+  private readonly lostAt: Float64Array;
+  private readonly declaredAt: Float64Array;
+  /** Of each service when it last violated the objective, then of each class when it last did because of that. */
+  private readonly violatedAt: Float64Array;
+  /** When planned work was last begun before a service was lost: at that very moment, its loss is no violation. */
+  private readonly plannedAt: Float64Array;
+  /** The class of what is lost this moment, and of what each service was lost to. */
+  private disruption: int = NODE;
+  private readonly lostTo: Int32Array;
+  /** When a disruption last struck, and its class. */
+  private struckAt: number = NEVER;
+  private struckBy: int = NODE;
+  private lastDeclared: number = NEVER;
+  private lastPlanned: number = NEVER;
+
+  /** All but the row are those of `Sight`. */
   constructor(
-    model: Model,
-    what: Observation,
-    row: Float64Array,
-    collect: () => D,
-    years = Math.floor(what.horizon / YEAR),
-    recoveries: readonly Collector[] = [],
+    private readonly row: Float64Array,
+    services: int,
+    private readonly marked: boolean,
+    members: int,
+    private readonly horizon: number,
+    private readonly years: int,
+    private readonly fromDisruption: boolean,
   ) {
-    this.recoveries = recoveries;
-    this.detection = collect();
-    this.recovery = collect();
-    this.outage = collect();
-    this.what = what;
-    this.row = row;
-    this.marked = model.services.marked;
-    this.fromDisruption = what.rtoFrom === "disruption";
-    this.faultAt = new Float64Array(Math.max(...model.layout.groups.map((group) => group.size)));
-    this.lostAt = new Float64Array(model.services.count);
-    this.declaredAt = new Float64Array(model.services.count);
-    this.violatedAt = new Float64Array(model.services.count * (1 + CLASSES));
-    this.lostTo = new Int32Array(model.services.count);
-    this.rto = typeof what.rto === "number" ? DISRUPTION_CLASSES.map(() => what.rto as number) : what.rto;
-    this.plannedAt = new Float64Array(model.services.count);
-    this.years = years;
-    this.worstOfYears = new Float64Array(model.services.count * years * CLASSES);
+    this.faultAt = new Float64Array(members);
+    this.lostAt = new Float64Array(services);
+    this.declaredAt = new Float64Array(services);
+    this.violatedAt = new Float64Array(services * (1 + CLASSES));
+    this.lostTo = new Int32Array(services);
+    this.plannedAt = new Float64Array(services);
+    this.worstOfYears = new Float64Array(services * years * CLASSES);
     this.dearerOfYears = new Float64Array(years);
-    const credits = what.charges?.credits;
-    this.periods = credits ? new Periods(model.services.count, credits, what.horizon) : null;
   }
 
   /** A replication begins, whose long run begins at `from`. */
-  begin(clock: { readonly now: number }, from = this.what.warmup): void {
-    this.clock = clock;
+  begin(from: number): void {
     this.from = from;
-    this.end = from + this.what.horizon;
+    this.end = from + this.horizon;
     this.open = 0;
     this.lastDeclared = NEVER;
     this.lastPlanned = NEVER;
@@ -146,24 +129,23 @@ export class Paths<D extends Collector = Durations> implements Listener {
       this.worstOfYears.fill(0);
       this.dearerOfYears.fill(0);
     }
-    this.periods?.begin(from);
   }
 
   /** The replication is over; services that are down stay so. */
   finish(): void {
     for (let service = 0; service < this.lostAt.length; service++) {
-      const from = this.lostAt[service]!;
+      const from = this.lostAt[service];
       if (from === NEVER) continue;
-      this.periods?.add(service, from, this.end);
+      if (this.bill) this.bill!.wasDown(service, from, this.end);
       if (this.plannedAt[service] !== from) this.chargeYears(service, from, this.end - from);
     }
   }
 
-  // Times are read off the clock rather than handed on: a number that passes through a call may be put on the heap.
-  heard(mark: number, subject: number): void {
+  // The time is told beforehand rather than handed on: a number that passes through a call may be put on the heap.
+  heard(mark: int, subject: int): void {
     switch (mark) {
       case FAULT:
-        this.faultAt[subject] = this.clock.now;
+        this.faultAt[subject] = this.now;
         break;
       case DETECTED:
         this.declared(subject);
@@ -172,20 +154,20 @@ export class Paths<D extends Collector = Durations> implements Listener {
         if (this.marked) this.serviceLost(subject);
         break;
       case DECLARED:
-        if (this.marked && this.declaredAt[subject] === NEVER) this.declaredAt[subject] = this.clock.now;
+        if (this.marked && this.declaredAt[subject] === NEVER) this.declaredAt[subject] = this.now;
         break;
       case RESTORED:
         if (this.marked) this.serviceRestored(subject);
         break;
       case PLANNED:
-        this.lastPlanned = this.clock.now;
+        this.lastPlanned = this.now;
         break;
       case SPLIT:
-        if (this.counts(this.clock.now)) this.row[SPLITS]!++;
+        if (this.counts(this.now)) this.row[SPLITS]++;
         break;
       case SITE_DECLARED:
         // From here, and not from the finding of single nodes, somebody knows that the service is to be recovered elsewhere.
-        if (this.lostAt[0] !== NEVER) this.declaredAt[0] = this.clock.now;
+        if (this.lostAt[0] !== NEVER) this.declaredAt[0] = this.now;
         break;
       case SITE_TAKEN:
         this.siteTaken();
@@ -196,17 +178,17 @@ export class Paths<D extends Collector = Durations> implements Listener {
     }
   }
 
-  private dataLost(kind: number): void {
-    const { now } = this.clock;
-    if (this.counts(now)) this.row[this.noted(DATA_LOSSES + kind)]!++;
-    if (now <= this.what.horizon && WITH_WHAT_KEPT_IT.includes(kind)) this.row[MISSION_DATA_LOST] = 1;
+  private dataLost(kind: int): void {
+    const { now } = this;
+    if (this.counts(now)) this.count(DATA_LOSSES + kind);
+    if (now <= this.horizon && IS_WITH_WHAT_KEPT_IT[kind] === 1) this.row[MISSION_DATA_LOST] = 1;
   }
 
   private siteTaken(): void {
-    const { now } = this.clock;
-    if (this.counts(now)) this.row[SITE_FAILOVERS]!++;
-    if (now > this.what.horizon) return;
-    this.row[MISSION_SITE_FAILOVERS]!++;
+    const { now } = this;
+    if (this.counts(now)) this.row[SITE_FAILOVERS]++;
+    if (now > this.horizon) return;
+    this.row[MISSION_SITE_FAILOVERS]++;
     this.row[MISSION_SITE_FAILED_OVER] = 1;
   }
 
@@ -218,52 +200,57 @@ export class Paths<D extends Collector = Durations> implements Listener {
       return;
     }
     this.serviceLost(0);
-    if (this.lastDeclared === this.clock.now) this.declaredAt[0] = this.clock.now;
+    if (this.lastDeclared === this.now) this.declaredAt[0] = this.now;
   }
 
   /** Where several nodes carry the service, what strikes some at one moment is one incident; what befalls it while it is down is none. */
-  private disrupted(of: number): void {
-    this.disruption = of;
+  private disrupted(kind: int): void {
+    this.disruption = kind;
     if (!this.marked && this.lostAt[0] === NEVER && !this.isStruck()) this.incident();
   }
 
   /** Has what is lost this moment been lost to this class already? */
   private isStruck(): boolean {
-    return this.struckAt === this.clock.now && this.struckBy === this.disruption;
+    return this.struckAt === this.now && this.struckBy === this.disruption;
   }
 
   private incident(): void {
-    const { now } = this.clock;
+    const { now } = this;
     const isOneMore = this.isStruck();
     this.struckAt = now;
     this.struckBy = this.disruption;
     if (this.lastPlanned === now || !this.counts(now)) return;
-    this.row[this.noted(INCIDENTS_OF + this.disruption)]!++;
-    if (!isOneMore) this.row[this.noted(STRIKES_OF + this.disruption)]!++;
+    this.count(INCIDENTS_OF + this.disruption);
+    if (!isOneMore) this.count(STRIKES_OF + this.disruption);
   }
 
-  private noted(column: number): number {
-    this.written?.push(column);
-    return column;
+  private count(column: int, much: number = 1): void {
+    const { written } = this;
+    if (written) written.push(column);
+    this.row[column] += much;
+  }
+
+  private collect(which: int, seconds: number): void {
+    if (which < this.durations.length) this.durations[which].add(seconds);
   }
 
   private counts(time: number): boolean {
     return time >= this.from && time < this.end;
   }
 
-  private declared(node: number): void {
-    const { now } = this.clock;
+  private declared(node: int): void {
+    const { now } = this;
     this.lastDeclared = now;
     if (!this.marked && this.lostAt[0] !== NEVER && this.declaredAt[0] === NEVER) this.declaredAt[0] = now;
-    const from = this.faultAt[node]!;
+    const from = this.faultAt[node];
     if (!this.counts(from)) return;
-    this.row[DETECTIONS]!++;
-    this.row[DETECTION_SECONDS]! += now - from;
-    this.detection.add(now - from);
+    this.row[DETECTIONS]++;
+    this.row[DETECTION_SECONDS] += now - from;
+    this.collect(DETECTION, now - from);
   }
 
-  private serviceLost(service: number): void {
-    const { now } = this.clock;
+  private serviceLost(service: int): void {
+    const { now } = this;
     this.lostAt[service] = now;
     this.lostTo[service] = this.disruption;
     this.declaredAt[service] = NEVER;
@@ -272,12 +259,13 @@ export class Paths<D extends Collector = Durations> implements Listener {
     if (this.counts(now)) this.open++;
   }
 
-  private serviceRestored(service: number): void {
-    const { now } = this.clock;
-    const from = this.lostAt[service]!;
+  private serviceRestored(service: int): void {
+    const { now } = this;
+    const from = this.lostAt[service];
     if (from === NEVER) return;
     this.lostAt[service] = NEVER;
-    this.periods?.add(service, from, now);
+    const { bill } = this;
+    if (bill) bill.wasDown(service, from, now);
     if (!this.counts(from)) {
       if (this.plannedAt[service] !== from) this.chargeYears(service, from, now - from);
       return;
@@ -286,68 +274,65 @@ export class Paths<D extends Collector = Durations> implements Listener {
     if (now === from) return;
     const { row } = this;
     const seconds = now - from;
-    row[SERVICE_OUTAGES]!++;
-    this.row[this.noted(OUTAGES_OF + this.lostTo[service]!)]!++;
-    row[SERVICE_SECONDS]! += seconds;
-    row[SERVICE_SQUARES]! += seconds * seconds;
-    this.outage.add(seconds);
-    if (this.what.charges) this.dearer(from, this.what.charges.dearerBy(seconds));
-    const declaredAt = this.declaredAt[service]!;
+    row[SERVICE_OUTAGES]++;
+    this.count(OUTAGES_OF + this.lostTo[service]);
+    row[SERVICE_SECONDS] += seconds;
+    row[SERVICE_SQUARES] += seconds * seconds;
+    this.collect(OUTAGE, seconds);
+    if (bill) this.dearer(from, bill.dearerBy(seconds));
+    const declaredAt = this.declaredAt[service];
     const recovery = declaredAt === NEVER ? seconds : now - declaredAt;
-    row[RECOVERIES]!++;
-    row[RECOVERY_SECONDS]! += recovery;
-    this.recovery.add(recovery);
+    row[RECOVERIES]++;
+    row[RECOVERY_SECONDS] += recovery;
+    this.collect(RECOVERY, recovery);
     if (this.plannedAt[service] === from) return;
-    const of = this.lostTo[service]!;
+    const kind = this.lostTo[service];
     const judged = this.fromDisruption ? seconds : recovery;
-    if (judged > this.rto[of]!) this.violated(service, from, of, judged);
-    this.recoveries[of]?.add(judged);
+    if (judged > this.rto[kind]) this.violated(service, from, kind, judged);
+    this.collect(RECOVERY_OF + kind, judged);
     this.chargeYears(service, from, judged);
   }
 
   private dearer(from: number, money: number): void {
-    this.row[this.noted(DEARER)]! += money;
+    this.count(DEARER, money);
     const year = Math.floor((from - this.from) / YEAR);
-    if (year < this.years) this.dearerOfYears[year]! += money;
+    if (year < this.years) this.dearerOfYears[truncated(year)] += money;
   }
 
-  private violated(service: number, at: number, of: number, seconds: number): void {
+  private violated(service: int, at: number, kind: int, seconds: number): void {
     const { row } = this;
     const more = yearsAfterFirst(seconds);
-    row[VIOLATIONS]!++;
-    this.row[this.noted(VIOLATIONS_OF + of)]!++;
-    row[VIOLATION_AHEAD]! += this.sinceViolation(service, at, more);
-    this.row[this.noted(VIOLATION_AHEAD_OF + of)]! += this.sinceViolation(
-      (1 + of) * this.lostAt.length + service,
-      at,
-      more,
-    );
+    row[VIOLATIONS]++;
+    this.count(VIOLATIONS_OF + kind);
+    row[VIOLATION_AHEAD] += this.sinceViolation(service, at, more);
+    this.count(VIOLATION_AHEAD_OF + kind, this.sinceViolation((1 + kind) * this.lostAt.length + service, at, more));
   }
 
   /** Years since there was the last one, at most one, and the further ones that this one goes on for. */
-  private sinceViolation(one: number, at: number, more: number): number {
-    const before = this.violatedAt[one]!;
+  private sinceViolation(one: int, at: number, more: number): number {
+    const before = this.violatedAt[one];
     this.violatedAt[one] = at + more * YEAR;
     return Math.min(1, (at - before) / YEAR) + more;
   }
 
   /** A recovery counts in the year in which the service was lost, and in each further one that it takes. */
-  private chargeYears(service: number, from: number, seconds: number): void {
-    const of = this.lostTo[service]!;
+  private chargeYears(service: int, from: number, seconds: number): void {
+    const kind = this.lostTo[service];
     const begun = Math.floor((from - this.from) / YEAR);
-    const last = Math.min(this.years - 1, begun + yearsAfterFirst(seconds));
-    for (let year = Math.max(0, begun); year <= last; year++) {
+    const last = begun + yearsAfterFirst(seconds);
+    for (let year = begun > 0 ? truncated(begun) : 0; year <= last && year < this.years; year++) {
       const first = (service * this.years + year) * CLASSES;
-      if (seconds > this.rto[of]!) this.yearViolated(first, of);
-      if (seconds > this.worstOfYears[first + of]!) this.worstOfYears[first + of] = seconds;
+      if (seconds > this.rto[kind]) this.yearViolated(first, kind);
+      if (seconds > this.worstOfYears[first + kind]) this.worstOfYears[first + kind] = seconds;
     }
   }
 
   /** Counts a year, whose classes stand in `worstOfYears` from `first` on, unless it has been counted. */
-  private yearViolated(first: number, of: number): void {
+  private yearViolated(first: int, kind: int): void {
     const { row, rto, worstOfYears } = this;
-    if (worstOfYears[first + of]! > rto[of]!) return;
-    this.row[this.noted(YEARS_VIOLATED_OF + of)]!++;
-    if (rto.every((most, other) => worstOfYears[first + other]! <= most)) row[YEARS_VIOLATED]!++;
+    if (worstOfYears[first + kind] > rto[kind]) return;
+    this.count(YEARS_VIOLATED_OF + kind);
+    for (let other = 0; other < CLASSES; other++) if (worstOfYears[first + other] > rto[other]) return;
+    row[YEARS_VIOLATED]++;
   }
 }

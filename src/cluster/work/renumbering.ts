@@ -1,0 +1,53 @@
+import type { Renumbering } from "../../kernel/model.js";
+import type { Layout } from "../../kernel/world.js";
+import type { Cluster } from "../cluster.js";
+import type { ClusterWorld } from "../clusterWorld.js";
+import { Mark } from "../vocabulary.js";
+
+/** With more nodes a cluster has too many states to remember however its slots are numbered. */
+const MOST_NODES = 20;
+
+/**
+ * Slots get their numbers in the order of the nodes that hold them, and tickets begin anew when nobody waits: five services on six nodes
+ * are well in 6 ways then, not in 720 times any number. Undefined where that would not help.
+ */
+export function renumberingOf({ nodes }: Cluster, { groups }: Layout): Renumbering<ClusterWorld> | undefined {
+  if (nodes > MOST_NODES) return undefined;
+  const ranks = groups.flatMap(({ fields, size }) =>
+    fields.flatMap(({ role, at }) => (role === "rank" ? Array.from({ length: size }, (_, i) => at + i) : [])),
+  );
+  const group = groups.findIndex(({ name }) => name === "slot");
+  const own = groups[group]!.fields.map(({ at }) => at);
+  const links = groups.flatMap(({ fields, size }) =>
+    fields.flatMap(({ to, at }) => (to === group ? Array.from({ length: size }, (_, i) => at + i) : [])),
+  );
+
+  function exchange(cells: Int32Array, one: number, other: number): void {
+    for (const link of links) {
+      if (cells[link] === one) cells[link] = other;
+      else if (cells[link] === other) cells[link] = one;
+    }
+    for (const at of own) {
+      const value = cells[at + one]!;
+      cells[at + one] = cells[at + other]!;
+      cells[at + other] = value;
+    }
+  }
+
+  return {
+    group,
+    marks: [Mark.LOST, Mark.DECLARED, Mark.RESTORED],
+    tidy({ cells, nodes: { slotOf }, work: { tickets } }, told) {
+      if (tickets[0]! > 0 && ranks.every((at) => cells[at] === 0)) tickets[0] = 0;
+      for (let node = 0, next = 0; node < nodes; node++) {
+        const slot = slotOf[node]!;
+        if (slot < next) continue;
+        if (slot > next) {
+          exchange(cells, slot, next);
+          told.exchanged(slot, next);
+        }
+        next++;
+      }
+    },
+  };
+}

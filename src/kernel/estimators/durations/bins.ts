@@ -1,0 +1,85 @@
+import { highWord, type int } from "../../portable.js";
+
+/** A power of two, an octave, is cut into so many bins. */
+export const BINS = 256;
+const OCTAVES = 2048;
+/** What belongs to a bin lies together, so that adding touches one line of the cache: its count, and these. */
+export const WIDTH = 4;
+export const LEAST = 1;
+export const GREATEST = 2;
+/** How many are as short as the least. */
+export const AT_LEAST = 3;
+/** Numbers of a packed bin: its key, and the others. */
+export const PACKED = 1 + WIDTH;
+
+/** The same but for the rounding of the moments between which they lie. */
+export function isSame(a: number, b: number): boolean {
+  return Math.fround(a) === Math.fround(b);
+}
+
+function refuse(seconds: number): void {
+  throw new RangeError(`a duration is zero or more, not ${seconds}`);
+}
+
+/** Durations in seconds, counted by their key: the exponent and the first 8 bits of the mantissa. */
+export class Bins {
+  /** By exponent. */
+  protected readonly octaves: (Float64Array | null)[] = [];
+  /** The exponents of those that there are, rising. */
+  readonly opened: int[] = [];
+
+  constructor() {
+    this.octaves.length = OCTAVES;
+  }
+
+  /** Adds a duration, as often as told. @throws RangeError when it is negative or not a number. */
+  add(seconds: number, times: number = 1): void {
+    if (!(seconds >= 0)) refuse(seconds);
+    this.addBin(highWord(seconds + 0) >>> 12, times, seconds + 0, seconds + 0, times);
+  }
+
+  protected addBin(key: int, count: number, min: number, max: number, atLeast: number): void {
+    const octave = this.octaveOf(key >>> 8);
+    const bin = WIDTH * (key & 255);
+    const isFirst = octave[bin] === 0;
+    const least = octave[bin + LEAST];
+    octave[bin] += count;
+    if (isSame(min, least)) octave[bin + AT_LEAST] += atLeast;
+    else if (min < least || isFirst) octave[bin + AT_LEAST] = atLeast;
+    if (min < least || isFirst) octave[bin + LEAST] = min;
+    if (max > octave[bin + GREATEST]) octave[bin + GREATEST] = max;
+  }
+
+  /** Writes the occupied bins of an octave into a list, from `at` on. @returns where they end. */
+  pack(exponent: int, into: Float64Array, at: int): int {
+    const octave = this.octaveOf(exponent);
+    let end = at;
+    for (let bin = 0; bin < BINS; bin++) {
+      if (octave[WIDTH * bin] === 0) continue;
+      into[end++] = exponent * BINS + bin;
+      for (let i = 0; i < WIDTH; i++) into[end++] = octave[WIDTH * bin + i];
+    }
+    return end;
+  }
+
+  /** Forgets what is in an octave. */
+  empty(exponent: int): void {
+    this.octaveOf(exponent).fill(0);
+  }
+
+  private octaveOf(exponent: int): Float64Array {
+    const octave = this.octaves[exponent];
+    if (octave) return octave;
+    return this.open(exponent);
+  }
+
+  private open(exponent: int): Float64Array {
+    const { opened } = this;
+    const octave = new Float64Array(WIDTH * BINS);
+    let at = opened.length;
+    for (opened.push(exponent); at > 0 && opened[at - 1] > exponent; at--) opened[at] = opened[at - 1];
+    opened[at] = exponent;
+    this.octaves[exponent] = octave;
+    return octave;
+  }
+}

@@ -1,0 +1,128 @@
+import type { Bill } from "../observers/paths.js";
+import { COMPILED } from "./compiled.js";
+import * as entry from "./entry.js";
+import type { Host } from "./runner.js";
+import type { Accounts } from "./sums.js";
+
+/** An array of the engine, to be asked for at each use: the memory of WebAssembly moves when it grows. */
+export type Shared<Numbers> = () => Numbers;
+
+/** `entry.ts`, as WebAssembly or as JavaScript. Both give the same bits. */
+export interface Engine {
+  readonly calls: typeof entry;
+  ints(array: Int32Array): Shared<Int32Array>;
+  floats(array: Float64Array): Shared<Float64Array>;
+  /** Names those whom the next calls call back. */
+  serve(host: Host, books: Bill & Accounts): void;
+  /** What stands for one of them in a call. */
+  handle<One extends object>(one: One): One;
+}
+
+export const scripted: Engine = {
+  calls: entry,
+  ints: (array) => () => array,
+  floats: (array) => () => array,
+  serve() {},
+  handle: (one) => one,
+};
+
+/** Nothing in an instance is freed before all of it is: it takes no more models once they hold so many bytes. */
+const FULL = 4 << 20;
+/** Bytes that a model may need from the start: addresses have 31 bits. */
+const MOST_BYTES = 256 << 20;
+
+/** What is used here of WebAssembly, whose types come only with those of a browser. */
+declare const WebAssembly: {
+  Module: new (bytes: Uint8Array) => object;
+  Instance: new (module: object, imports: object) => { readonly exports: unknown };
+};
+
+interface Exports {
+  readonly memory: { readonly buffer: ArrayBuffer };
+  /** Bytes that are taken. */
+  used(): number;
+}
+
+class Compiled implements Engine {
+  readonly calls: typeof entry & Exports;
+  private host!: Host;
+  private books!: Bill & Accounts;
+
+  constructor(module: object) {
+    const imports = {
+      "Host#fire": (_: 1, activity: number, state: number, events: number) => this.host.fire(activity, state, events),
+      "Host#measure": (_: 1, state: number) => this.host.measure(state),
+      "Host#sample": (_: 1, law: number) => this.host.sample(law),
+      "Host#isClock": (_: 1, activity: number) => this.host.isClock(activity),
+      "Bill#wasDown": (_: 1, service: number, from: number, until: number) => this.books.wasDown(service, from, until),
+      "Bill#dearerBy": (_: 1, seconds: number) => this.books.dearerBy(seconds),
+      "Accounts#pass": (_: 1, from: number, to: number) => this.books.pass(from, to),
+      "Accounts#areOpen": () => this.books.areOpen(),
+      abort: (message: number) => this.abort(message),
+    };
+    // Imports are named by the file that declares them.
+    const files = { runner: imports, paths: imports, sums: imports, env: imports };
+    this.calls = new WebAssembly.Instance(module, files).exports as Compiled["calls"];
+  }
+
+  ints(array: Int32Array): Shared<Int32Array> {
+    return this.shared(Int32Array, Number(array));
+  }
+
+  floats(array: Float64Array): Shared<Float64Array> {
+    return this.shared(Float64Array, Number(array));
+  }
+
+  serve(host: Host, books: Bill & Accounts): void {
+    this.host = host;
+    this.books = books;
+  }
+
+  handle<One>(): One {
+    return 1 as One;
+  }
+
+  private shared<View extends Int32Array | Float64Array>(
+    Kind: new (buffer: ArrayBuffer, at: number, length: number) => View,
+    address: number,
+  ): Shared<View> {
+    const { memory } = this.calls;
+    const length = this.lengthAt(address);
+    let view = new Kind(memory.buffer, address, length);
+    return () => {
+      if (view.length !== length) view = new Kind(memory.buffer, address, length);
+      return view;
+    };
+  }
+
+  /** Of an array its elements, of a string its bytes. */
+  private lengthAt(address: number): number {
+    return new Int32Array(this.calls.memory.buffer, address - 4, 1)[0]!;
+  }
+
+  private abort(message: number): never {
+    throw new Error(
+      String.fromCharCode(...new Uint16Array(this.calls.memory.buffer, message, this.lengthAt(message) / 2)),
+    );
+  }
+}
+
+let module: object | undefined;
+let newest: Compiled | undefined;
+let isRefused = COMPILED === "";
+
+/**
+ * An engine for a model that needs about so many bytes. It is JavaScript where WebAssembly is not to be had: a system may forbid it, or
+ * the 10 GB of addresses that it reserves (`ulimit -v`).
+ */
+export function engineFor(bytes: number): Engine {
+  if (isRefused || !(bytes <= MOST_BYTES)) return scripted;
+  try {
+    module ??= new WebAssembly.Module(Uint8Array.from(atob(COMPILED), (letter) => letter.charCodeAt(0)));
+    if (!newest || newest.calls.used() > FULL) newest = new Compiled(module);
+    return newest;
+  } catch {
+    isRefused = true;
+    return scripted;
+  }
+}

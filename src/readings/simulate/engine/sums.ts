@@ -1,0 +1,191 @@
+import { Bins } from "../../../kernel/estimators/durations/bins.js";
+import type { int } from "../../../kernel/portable.js";
+import { Collected, Column, YEAR } from "../observers/observation.js";
+import type { Paths } from "../observers/paths.js";
+import type { Runner } from "./runner.js";
+import type { Worth } from "./worth.js";
+
+// Constants of this module, not fields of another's object: the compiler then knows their values in the hot paths.
+const {
+  LEVELS,
+  EVENTS,
+  MISSION_DOWN,
+  FIRST_HALF_DOWN,
+  MISSION_OUTAGES,
+  MISSION_FAILED,
+  FIRST_OUTAGE,
+  OUTAGES,
+  OUTAGE_SECONDS,
+  OUTAGE_SQUARES,
+} = Column;
+const { YEARLY } = Collected;
+
+/** Activities that may follow the horizon before an outage that does not end is given up. */
+const FOLLOW_LIMIT = 1_000_000;
+
+/** Those who keep account of what is no average of a level. */
+export interface Accounts {
+  /** From one time to another the world is worth `levels` of the runner. */
+  pass(from: number, to: number): void;
+  /** Does something go on that counts? */
+  areOpen(): boolean;
+}
+
+/** Follows one replication after another, and adds up a row for each. */
+export class Sums {
+  /** Null: there are none. */
+  accounts: Accounts | null = null;
+  /** Of each whole year of the long run, and behind them of the rest. */
+  readonly yearDown: Float64Array;
+
+  /** The long run of the present replication, and its middle. */
+  private from: number = 0;
+  private end: number = 0;
+  private middle: number = 0;
+  /** The year of the long run in which downtime was last charged, and its end. */
+  private year: int = 0;
+  private yearEnd: number = 0;
+  private down: int = 0;
+  private downSince: number = 0;
+
+  constructor(
+    readonly runner: Runner,
+    readonly paths: Paths<Bins>,
+    readonly row: Float64Array,
+    private readonly horizon: number,
+    private readonly years: int,
+  ) {
+    this.yearDown = new Float64Array(years + 1);
+  }
+
+  /** From now on durations are collected. */
+  collect(): void {
+    for (let which = 0; which <= YEARLY; which++) this.paths.durations.push(new Bins());
+  }
+
+  /** A replication begins, whose long run begins at `from`. */
+  begin(replication: number, from: number, ofAllAges: boolean): void {
+    this.from = from;
+    this.end = from + this.horizon;
+    this.middle = from + this.horizon / 2;
+    this.row.fill(0);
+    this.row[FIRST_OUTAGE] = Number.POSITIVE_INFINITY;
+    this.yearDown.fill(0);
+    this.paths.begin(from);
+    this.down = 0;
+    this.year = 0;
+    this.yearEnd = this.endOfYear();
+    this.runner.reset(replication, ofAllAges, this.paths);
+  }
+
+  /** Goes on until there have been more than so many activities, or the replication is over: true. */
+  follow(most: number): boolean {
+    const { runner } = this;
+    for (;;) {
+      this.pass(this.look());
+      if (runner.due >= this.end) break;
+      runner.step();
+      if (runner.events > most) return false;
+    }
+    this.followOpenOutages();
+    this.finish();
+    return true;
+  }
+
+  private followOpenOutages(): void {
+    const { runner, accounts } = this;
+    for (let more = 0; more < FOLLOW_LIMIT; more++) {
+      const isWholeOpen = this.down === 1 && this.counts(this.downSince);
+      if (!isWholeOpen && this.paths.open === 0 && (accounts === null || !accounts.areOpen())) return;
+      if (runner.due === Number.POSITIVE_INFINITY) return;
+      runner.step();
+      this.look();
+    }
+  }
+
+  private finish(): void {
+    const { durations } = this.paths;
+    this.row[EVENTS] = this.runner.events;
+    for (let year = 0; year < this.years && durations.length > 0; year++) durations[YEARLY].add(this.yearDown[year]);
+    this.paths.finish();
+  }
+
+  /** Looks at the world after an activity and everything that followed at once. */
+  private look(): Worth {
+    const worth = this.runner.worth();
+    if (worth.down !== this.down) this.turned(worth.down);
+    if (this.accounts) this.account(worth);
+    return worth;
+  }
+
+  private account(worth: Worth): void {
+    const { levels, now, due } = this.runner;
+    worth.write(levels);
+    this.accounts!.pass(now, due);
+  }
+
+  /** Adds the time until the next activity, during which nothing happens. */
+  private pass(worth: Worth): void {
+    const { row, horizon, middle } = this;
+    const { now, due } = this.runner;
+    const to = due < this.end ? due : this.end;
+    const begin = now > this.from ? now : this.from;
+    if (this.down === 1) {
+      if (now < horizon) row[MISSION_DOWN] += (to < horizon ? to : horizon) - now;
+      if (begin < middle) if (begin < to) row[FIRST_HALF_DOWN] += (to < middle ? to : middle) - begin;
+    }
+    if (to <= begin) return;
+    const seconds = to - begin;
+    const { values, places, count, share } = worth;
+    for (let i = 0; i < count; i++) row[LEVELS + places[i]] += values[i] * seconds;
+    if (share > 0) {
+      if (to > this.yearEnd) this.chargeYears(begin, to, share);
+      else this.yearDown[this.year] += seconds * share;
+    }
+  }
+
+  /** Adds a share of the services being down to the years it falls in, when the present one is over. */
+  private chargeYears(from: number, to: number, share: number): void {
+    let begin = from;
+    while (to > this.yearEnd) {
+      if (this.yearEnd > begin) {
+        this.yearDown[this.year] += (this.yearEnd - begin) * share;
+        begin = this.yearEnd;
+      }
+      this.year++;
+      this.yearEnd = this.endOfYear();
+    }
+    this.yearDown[this.year] += (to - begin) * share;
+  }
+
+  private endOfYear(): number {
+    return this.year < this.years ? this.from + (this.year + 1) * YEAR : Number.POSITIVE_INFINITY;
+  }
+
+  private turned(down: int): void {
+    this.down = down;
+    if (down) this.outageBegan();
+    else if (this.counts(this.downSince)) this.outageEnded();
+    this.paths.wholeTurned(down === 1);
+  }
+
+  private counts(time: number): boolean {
+    return time >= this.from && time < this.end;
+  }
+
+  private outageBegan(): void {
+    const { now } = this.runner;
+    this.downSince = now;
+    if (now < this.row[FIRST_OUTAGE]) this.row[FIRST_OUTAGE] = now;
+    if (now > this.horizon) return;
+    this.row[MISSION_OUTAGES]++;
+    this.row[MISSION_FAILED] = 1;
+  }
+
+  private outageEnded(): void {
+    const seconds = this.runner.now - this.downSince;
+    this.row[OUTAGES]++;
+    this.row[OUTAGE_SECONDS] += seconds;
+    this.row[OUTAGE_SQUARES] += seconds * seconds;
+  }
+}

@@ -1,0 +1,36 @@
+import { DOWN, SERVICE_DOWN } from "../../../kernel/model.js";
+import type { int } from "../../../kernel/portable.js";
+
+/** What a second of a world adds to each level and, while it is down, to each cause. */
+export class Worth {
+  /** 1 while the whole is down, else 0. */
+  down: int = 0;
+  /** The share of the services that are down. */
+  share: number = 0;
+  /** The levels and causes that are not 0, and their places: the first `count` of each. */
+  count: int = 0;
+  readonly values: Float64Array;
+  readonly places: Int32Array;
+
+  constructor(room: int) {
+    this.values = new Float64Array(room);
+    this.places = new Int32Array(room);
+  }
+
+  /** Becomes that of some levels, and of the causes behind them. */
+  read(levels: Float64Array, firstCause: int): void {
+    this.down = levels[DOWN] > 0 ? 1 : 0;
+    this.share = levels[SERVICE_DOWN];
+    this.count = 0;
+    for (let place = 0; place < (this.down === 1 ? levels.length : firstCause); place++) {
+      if (levels[place] === 0) continue;
+      this.places[this.count] = place;
+      this.values[this.count++] = levels[place];
+    }
+  }
+
+  write(levels: Float64Array): void {
+    levels.fill(0);
+    for (let i = 0; i < this.count; i++) levels[this.places[i]] = this.values[i];
+  }
+}
