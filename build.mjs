@@ -102,7 +102,7 @@ load(join(import.meta.dirname, "${file}"));
 const REHEARSAL = `
   import { keepCompiled } from "./dist/bin/compiled.js";
   process.on("exit", keepCompiled);
-  process.argv.push(..."hasim run scenarios/five-services-one-spare.yaml --max-events 50000 --workers 1".split(" "));
+  process.argv.push(..."hasim run scenarios/five-services-one-spare.yaml --nodes 6 --max-events 50000 --workers 1".split(" "));
   await import("./${COMMAND}");`;
 
 /** Changes to the bundle for the sake of its start. */
@@ -118,8 +118,13 @@ const QUICK_START = {
   // …which then need not be loaded before another character is met.
   transform: {
     filter: { id: /string-width/ },
-    handler: (code) =>
-      code.replace("new Intl.Segmenter()", "{ segment: (text) => new Intl.Segmenter().segment(text) }"),
+    handler(code) {
+      const tables = [...code.matchAll(/const (\w+) = \/.*\/v;/g)].map(([, name]) => name);
+      return tables
+        .reduce((text, name) => text.replaceAll(RegExp(`(?<!const )\\b${name}\\b`, "g"), "$&()"), code)
+        .replaceAll(/(const \w+ =) (\/.*\/v;)/g, "$1 () => $2")
+        .replace("new Intl.Segmenter()", "{ segment: (text) => new Intl.Segmenter().segment(text) }");
+    },
   },
   // A script that comes from a cache cannot import: `compiled.ts` does it.
   renderChunk: (code) => code.replaceAll(/\bimport\((?=")/g, "importPackage("),

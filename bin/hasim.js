@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 // The command is built when hasim is installed. It is here in any case, to say so where that was left out.
-import { existsSync } from "node:fs";
+// To import the module would load all that it offers.
+const { existsSync } = process.getBuiltinModule("node:fs");
 
 const built = new URL("../dist/bin/hasim.js", import.meta.url);
 if (existsSync(built)) await import(built.href);

@@ -13,9 +13,9 @@ const OPTIONS = "--runtime stub --debug --noAssert --uncheckedBehavior always --
  * for these, which are seldom called and would only be in the way of the others.
  */
 const SELDOM = `
-  __alloc __realloc *#push *#indexOf *withRoom* *maths/scaled Stream#*Outside KeyedStreams#reseed Agenda#grow Agenda#insertFront Bins#open bins/refuse
-  Timers#name Timers#leave Runner#reset Runner#perform Runner#settle Runner#learn Runner#playDraft Runner#measured Runner#sampled Runner#aged
-  Sums#finish Sums#followOpenOutages Sums#account Sums#chargeYears Paths*#violated Paths*#yearViolated Paths*#dataLost Paths*#siteTaken`;
+  __alloc __realloc *#push *#indexOf *withRoom* *maths/scaled Stream#*Outside KeyedStreams#reseed Agenda#grow Agenda#insertFront Bins#open bins/refuse bins/addToLeast
+  Timers#name Timers#leave Timers#endImmediate Runner#reset Runner#learn Runner#playDraft Runner#measured Runner#sampled Runner#aged
+  Sums#finish Sums#follow Sums#goesOn Sums#account Sums#chargeYears Paths*#violated Paths*#yearViolated Paths*#dataLost Paths*#siteTaken`;
 
 const textOf = (file) => readFileSync(file, "utf8").replaceAll("\r", "");
 
@@ -95,7 +95,7 @@ async function optimised(bytes) {
   binaryen.setLowMemoryUnused(true);
   binaryen.setAlwaysInlineMaxSize(5000);
   binaryen.setAllowInliningFunctionsWithLoops(true);
-  for (const name of `${SELDOM} ${process.env.MORE ?? ""}`.trim().split(/\s+/)) {
+  for (const name of SELDOM.trim().split(/\s+/)) {
     binaryen.setPassArgument("no-inline", `*${name}`);
     module.runPasses(["no-inline"]);
   }

@@ -8,6 +8,10 @@ const required = createRequire(import.meta.url);
 // To import it would load all that it offers, streams among it.
 const { existsSync, readFileSync, renameSync, writeFileSync }: typeof import("node:fs") = required("node:fs");
 
+/** Some modules of Node take milliseconds to load, and most commands never call them. */
+const whenUsed = (name: string): unknown =>
+  /^(node:)?(crypto|v8|zlib)$/.test(name) ? new Proxy({}, { get: (_, key) => required(name)[key] }) : required(name);
+
 const loaded = new Map<string, { readonly script: Script; exports: unknown }>();
 
 /** A file of the bundle is named by its contents, so a cache is never that of another text. One of another engine is not found. */
@@ -21,7 +25,7 @@ export function load(file: string): unknown {
   const cachedData = existsSync(cacheOf(file)) ? readFileSync(cacheOf(file)) : undefined;
   const module = { script: new Script(text, { filename: file, cachedData }), exports: {} };
   loaded.set(file, module);
-  const beside = (name: string) => (name.startsWith("./") ? load(join(dirname(file), name)) : required(name));
+  const beside = (name: string) => (name.startsWith("./") ? load(join(dirname(file), name)) : whenUsed(name));
   module.script.runInThisContext()(module, module.exports, beside, (name: string) => import(name), file);
   return module.exports;
 }

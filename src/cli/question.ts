@@ -79,6 +79,8 @@ export function questionOrProblems(
 export const stackAsked = (file: string | undefined, overrides: Overrides): StackQuestion | undefined =>
   file === undefined ? undefined : stackIn(scenarioRead(file, file, overrides));
 
-/** The same question with its presets elsewhere in their ranges. */
-export const questionVaried = (question: Question, file: string | undefined, overrides: Overrides): Varied =>
-  varied(question, scenarioOf(file, overrides));
+/** The question, as it is and with its presets elsewhere in their ranges. @throws InputProblems */
+export function questionVaried(file: string | undefined, overrides: Overrides): Varied {
+  const read = scenarioOf(file, overrides);
+  return varied(questionIn(read), read);
+}

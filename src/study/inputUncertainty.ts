@@ -11,15 +11,13 @@ import { Column } from "../readings/simulate/observers/observation.js";
 import { observationOf, type Question, sampleOf } from "./answer.js";
 import { AcceleratedRun, crudeEvents } from "./method/accelerated.js";
 import { type Ask, isOver } from "./method/ask.js";
-import { isWide } from "./method/wide.js";
+import { fewestStates, isWide } from "./method/wide.js";
 
 /**
  * Chains up to this size are solved, which takes no time: states, times the
  * cells of a world. Of larger ones there would be a dozen to go through.
  */
 const MOST_CELLS = 20_000;
-/** No cluster has fewer states: with hundreds of nodes it need not be tried. */
-const FEWEST_STATES = 8;
 /** A short run is enough: presets are uncertain by factors, not by per cents. */
 const PRECISE = 0.15;
 const LEVEL = 0.9;
@@ -142,7 +140,7 @@ function solved(contenders: readonly Made[], ask: Ask): Seen[] | null {
 
 function solvedOne({ design: { model } }: Question): number | null {
   const maxStates = Math.floor(MOST_CELLS / model.layout.size);
-  if (maxStates < FEWEST_STATES) return null;
+  if (maxStates < fewestStates(model)) return null;
   try {
     return exactFigures(model, 0, { maxStates, insight: false }).perService.unavailability.mean ?? 0;
   } catch (problem) {
@@ -168,6 +166,7 @@ function ordinarily({ scenario, design }: Question, ask: Ask): Seen {
     replications,
     maxEvents: LOOK.ordinary,
     progress: undefined,
+    isUntimed: true,
   } as const;
   return sure(meanDown(sampleOf({ ...scenario, horizon }, design, asked)).mean ?? 0);
 }

@@ -25,7 +25,7 @@ import { conclude, told } from "../outputs/conclude.js";
 import { fileToWrite } from "../outputs/fileToWrite.js";
 import { writeWhole } from "../outputs/write.js";
 import { picturesAsked, writePictures } from "../pictures.js";
-import { questionOf, questionVaried, stackAsked } from "../question.js";
+import { questionVaried, stackAsked } from "../question.js";
 import { Exit } from "../terminal/exit.js";
 import { endProgress } from "../terminal/progress.js";
 
@@ -85,8 +85,8 @@ const andHistory =
 
 /** The answer about one cluster, and what presets leave open of it. */
 function answerCluster(file: string | undefined, flags: Record<string, unknown>, ask: Ask): Result {
-  const question = questionOf(file, overridesOf(flags));
-  const varied = questionVaried(question, file, overridesOf(flags));
+  const varied = questionVaried(file, overridesOf(flags));
+  const question = varied.asked;
   const found = answer(question.scenario, question.design, withPart(ask, FOR_THE_ANSWER));
   // A shard comes this far where there was too little for a block.
   pool.divide?.([]);

@@ -1,4 +1,5 @@
 import { exp, expm1, log, log1p, polynomial } from "../maths.js";
+import { madeOnce } from "../remembered.js";
 import { erfc, erfcScaled } from "./erf.js";
 import { lnGamma } from "./lnGamma.js";
 
@@ -271,7 +272,12 @@ export function studentTQuantile(p: number, df: number): number {
     const square = z * z;
     return z + (z * (square + 1) + (z * ((5 * square + 16) * square + 3)) / (24 * df)) / (4 * df);
   }
-  const { x, y } = betaSplit(2 * Math.min(p, 1 - p), Math.abs(2 * p - 1), df / 2, 0.5);
-  const t = Math.sqrt((df * y) / x);
-  return p < 0.5 ? -t : t;
+  return studentTs([p, df], () => {
+    const { x, y } = betaSplit(2 * Math.min(p, 1 - p), Math.abs(2 * p - 1), df / 2, 0.5);
+    const t = Math.sqrt((df * y) / x);
+    return p < 0.5 ? -t : t;
+  });
 }
+
+/** Every figure of a sample asks for the same one. */
+const studentTs = madeOnce<number>();

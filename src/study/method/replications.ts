@@ -25,6 +25,8 @@ export interface Plan extends TimeLimit {
   readonly level: number;
   /** True where the single years of each replication are read. */
   readonly byYear?: boolean;
+  /** True where no durations are. */
+  readonly isUntimed?: boolean;
   /** True: "auto" goes on to a power of two, so that runs which are much alike have as many, and meet the same failures. */
   readonly inPowersOfTwo?: boolean;
 }
@@ -49,7 +51,7 @@ export class Replications {
     private readonly observation: Observation,
     private plan: Plan,
   ) {
-    this.watched = new Watched({ model, observation, seed: plan.seed, byYear: plan.byYear });
+    this.watched = new Watched({ model, observation, seed: plan.seed, byYear: plan.byYear, isUntimed: plan.isUntimed });
     this.watch = this.watched.watch;
     this.rows = new Rows(this.watch.row.length);
   }
@@ -145,7 +147,8 @@ export class Replications {
     };
   }
 
-  private get counted(): Counted {
+  /** The same without durations. */
+  get counted(): Counted {
     const { rows, model, observation } = this;
     return {
       replications: rows.count,

@@ -96,7 +96,7 @@ class Glance {
     const { run, replications, eventsPerSecond, ask } = this;
     while (run.done < replications && !run.enough) {
       run.advance();
-      const sample = run.sample();
+      const sample = run.counted;
       const needed = crudeEvents(sample, eventsPerSecond, ask.precision);
       const outages = effectiveEvents(outageEvents(sample));
       const spread = 1 + SIGMAS * Math.sqrt(2 / outages);

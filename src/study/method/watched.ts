@@ -14,6 +14,8 @@ export interface Seen {
   readonly seed: string;
   /** True where the single years of each replication are read. */
   readonly byYear?: boolean | undefined;
+  /** True where no durations are. */
+  readonly isUntimed?: boolean | undefined;
 }
 
 /** Replications in a row: what a watch showed after each, end to end, and the durations of all. */
@@ -27,7 +29,7 @@ const handlersFor = remembered(
   new WeakMap(),
 );
 
-const watchOf = (seen: Seen): Watch => new Watch(handlersFor(seen), seen.observation);
+const watchOf = (seen: Seen): Watch => new Watch(handlersFor(seen), seen.observation, !seen.isUntimed);
 const watchOfBlocks = remembered(watchOf, new WeakMap());
 
 const shownBy = ({ row, worstOfYears, downOfYears, costOfYears }: Watch, { byYear }: Seen): Float64Array[] =>

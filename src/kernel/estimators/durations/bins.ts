@@ -17,20 +17,26 @@ export function isSame(a: number, b: number): boolean {
   return Math.fround(a) === Math.fround(b);
 }
 
+/** What is more than so many times another is not the same. */
+const NEARLY = 1.000001;
+
+function addToLeast(octave: Float64Array, bin: int, min: number, atLeast: number): void {
+  const least = octave[bin + LEAST];
+  if (isSame(min, least)) octave[bin + AT_LEAST] += atLeast;
+  else if (min < least) octave[bin + AT_LEAST] = atLeast;
+  if (min < least) octave[bin + LEAST] = min;
+}
+
 function refuse(seconds: number): void {
   throw new RangeError(`a duration is zero or more, not ${seconds}`);
 }
 
 /** Durations in seconds, counted by their key: the exponent and the first 8 bits of the mantissa. */
 export class Bins {
-  /** By exponent. */
+  /** By exponent, once there is one. */
   protected readonly octaves: (Float64Array | null)[] = [];
   /** The exponents of those that there are, rising. */
   readonly opened: int[] = [];
-
-  constructor() {
-    this.octaves.length = OCTAVES;
-  }
 
   /** Adds a duration, as often as told. @throws RangeError when it is negative or not a number. */
   add(seconds: number, times: number = 1): void {
@@ -41,13 +47,11 @@ export class Bins {
   protected addBin(key: int, count: number, min: number, max: number, atLeast: number): void {
     const octave = this.octaveOf(key >>> 8);
     const bin = WIDTH * (key & 255);
-    const isFirst = octave[bin] === 0;
-    const least = octave[bin + LEAST];
-    octave[bin] += count;
-    if (isSame(min, least)) octave[bin + AT_LEAST] += atLeast;
-    else if (min < least || isFirst) octave[bin + AT_LEAST] = atLeast;
-    if (min < least || isFirst) octave[bin + LEAST] = min;
+    const before = octave[bin];
+    octave[bin] = before + count;
     if (max > octave[bin + GREATEST]) octave[bin + GREATEST] = max;
+    if (before === 0) octave[bin + LEAST] = min;
+    if (min <= octave[bin + LEAST] * NEARLY) addToLeast(octave, bin, min, atLeast);
   }
 
   /** Writes the occupied bins of an octave into a list, from `at` on. @returns where they end. */
@@ -68,7 +72,7 @@ export class Bins {
   }
 
   private octaveOf(exponent: int): Float64Array {
-    const octave = this.octaves[exponent];
+    const octave = exponent < this.octaves.length ? this.octaves[exponent] : null;
     if (octave) return octave;
     return this.open(exponent);
   }
@@ -79,6 +83,7 @@ export class Bins {
     let at = opened.length;
     for (opened.push(exponent); at > 0 && opened[at - 1] > exponent; at--) opened[at] = opened[at - 1];
     opened[at] = exponent;
+    this.octaves.length = OCTAVES;
     this.octaves[exponent] = octave;
     return octave;
   }

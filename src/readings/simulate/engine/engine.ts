@@ -107,6 +107,12 @@ class Compiled implements Engine {
   }
 }
 
+function bytesOf(letters: string): Uint8Array {
+  const bytes = new Uint8Array(letters.length);
+  for (let i = 0; i < letters.length; i++) bytes[i] = letters.charCodeAt(i);
+  return bytes;
+}
+
 let module: object | undefined;
 let newest: Compiled | undefined;
 let isRefused = COMPILED === "";
@@ -118,7 +124,7 @@ let isRefused = COMPILED === "";
 export function engineFor(bytes: number): Engine {
   if (isRefused || !(bytes <= MOST_BYTES)) return scripted;
   try {
-    module ??= new WebAssembly.Module(Uint8Array.from(atob(COMPILED), (letter) => letter.charCodeAt(0)));
+    module ??= new WebAssembly.Module(bytesOf(atob(COMPILED)));
     if (!newest || newest.calls.used() > FULL) newest = new Compiled(module);
     return newest;
   } catch {

@@ -72,8 +72,11 @@ export function begin(sums: Sums, replication: number, from: number, ofAllAges: 
   sums.begin(replication, from, ofAllAges);
 }
 
+/** True: the replication is over, and its sums are there. */
 export function follow(sums: Sums, most: number): boolean {
-  return sums.follow(most);
+  if (!sums.follow(most)) return false;
+  sums.finish();
+  return true;
 }
 
 const OCTAVE = new Float64Array(BINS * PACKED);

@@ -3,13 +3,15 @@ import { KeyedStreams } from "../../../kernel/keyedStreams.js";
 import { exp } from "../../../kernel/maths.js";
 import { type int, truncated } from "../../../kernel/portable.js";
 import type { Paths } from "../observers/paths.js";
-import { Timers } from "../timers.js";
+import { Timer, Timers } from "../timers.js";
 import { Draft, type Line, State } from "./scripts.js";
 import { NEW, UNKNOWN, Verb } from "./terms.js";
 import { Worth } from "./worth.js";
 
 const { START_IMMEDIATE, START_EXPONENTIAL, START_DETERMINISTIC, START_UNIFORM, START_LOGNORMAL } = Verb;
 const { CANCEL, SCALE, MARK, MARK_RENUMBERED, EXCHANGE, CHOOSE, CHOOSE_RENUMBERED, BRANCH, END } = Verb;
+
+const BEGINNING = new Timer(0);
 
 /** What only JavaScript can do: all that needs the model. States are numbered by it, from `NEW` on. */
 export interface Host {
@@ -74,27 +76,28 @@ export class Runner extends Timers {
     this.states.push(new State(NEW, 1));
   }
 
-  /** Starts a replication with everything new, or with clocks of all ages. */
+  /** The next step begins a replication, with everything new or with clocks of all ages; it is not counted as an activity. */
   reset(replication: number, ofAllAges: boolean, paths: Paths<Bins>): void {
     this.earlier += this.events;
     this.clear();
     this.streams.replication(replication);
     for (let member = 0; member < this.names.length; member++) this.names[member] = member;
     this.paths = paths;
-    paths.now = 0;
     this.state = this.states[NEW];
     this.ofAllAges = ofAllAges;
-    this.perform(0);
-    this.settle();
-    this.ofAllAges = false;
-    this.lookAhead();
+    this.next = BEGINNING;
+    this.due = 0;
+    this.events = -1;
   }
 
   /** Lets the activity that is due happen, and every immediate one that follows from it. */
   step(): void {
     this.paths!.now = this.due;
-    this.happen(this.endDue());
-    if (this.immediates.length > 0) this.settle();
+    for (let activity = this.endDue(), before = 0; ; activity = this.endImmediate(before++)) {
+      this.happen(activity);
+      if (this.immediates.length === 0) break;
+    }
+    this.ofAllAges = false;
     this.lookAhead();
   }
 
@@ -142,15 +145,6 @@ export class Runner extends Timers {
     this.draft.last = branch;
     this.played = branch;
     return branch.what;
-  }
-
-  private settle(): void {
-    for (let fired = 0; this.immediates.length > 0; fired++) this.perform(this.endImmediate(fired));
-  }
-
-  /** The same as `happen`, compiled once for all that are in no hurry. */
-  private perform(activity: int): void {
-    this.happen(activity);
   }
 
   /** Plays the script of an activity, choice by choice, as far as it is known. */

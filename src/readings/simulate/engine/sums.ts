@@ -47,6 +47,8 @@ export class Sums {
   private yearEnd: number = 0;
   private down: int = 0;
   private downSince: number = 0;
+  /** Activities behind the end. */
+  private followed: int = 0;
 
   constructor(
     readonly runner: Runner,
@@ -75,35 +77,36 @@ export class Sums {
     this.down = 0;
     this.year = 0;
     this.yearEnd = this.endOfYear();
+    this.followed = 0;
     this.runner.reset(replication, ofAllAges, this.paths);
+    this.follow(-1);
   }
 
   /** Goes on until there have been more than so many activities, or the replication is over: true. */
   follow(most: number): boolean {
     const { runner } = this;
     for (;;) {
-      this.pass(this.look());
-      if (runner.due >= this.end) break;
+      const isBeyond = runner.due >= this.end;
+      if (isBeyond) if (!this.goesOn()) break;
       runner.step();
+      const worth = this.look();
+      if (isBeyond) continue;
+      this.pass(worth);
       if (runner.events > most) return false;
     }
-    this.followOpenOutages();
-    this.finish();
     return true;
   }
 
-  private followOpenOutages(): void {
+  /** Behind the end a replication is followed while outages go on that count. One that lasts no time is begun all the same. */
+  private goesOn(): boolean {
     const { runner, accounts } = this;
-    for (let more = 0; more < FOLLOW_LIMIT; more++) {
-      const isWholeOpen = this.down === 1 && this.counts(this.downSince);
-      if (!isWholeOpen && this.paths.open === 0 && (accounts === null || !accounts.areOpen())) return;
-      if (runner.due === Number.POSITIVE_INFINITY) return;
-      runner.step();
-      this.look();
-    }
+    if (runner.events < 0) return true;
+    if (runner.due === Number.POSITIVE_INFINITY || this.followed++ >= FOLLOW_LIMIT) return false;
+    if (this.paths.open > 0 || (this.down === 1 && this.counts(this.downSince))) return true;
+    return accounts ? accounts.areOpen() : false;
   }
 
-  private finish(): void {
+  finish(): void {
     const { durations } = this.paths;
     this.row[EVENTS] = this.runner.events;
     for (let year = 0; year < this.years && durations.length > 0; year++) durations[YEARLY].add(this.yearDown[year]);

@@ -52,13 +52,14 @@ export class Watch implements Bill, Accounts {
   private readonly accounts: readonly Account[];
   /** Downtime by the month or year, where that is paid for. */
   private readonly periods: Periods | null;
-  /** By `Collected`, but for those that the engine still has; none where nobody reads them. */
+  /** By `Collected`, but for those that the engine still has. */
   private collected: Durations[];
 
+  /** @param collects false where nobody reads durations: they stay empty. */
   constructor(
     private readonly handlers: Handlers,
     private readonly what: Observation,
-    collects = true,
+    private readonly collects = true,
   ) {
     const { model, engine, runner } = handlers;
     const { calls } = engine;
@@ -68,7 +69,7 @@ export class Watch implements Bill, Accounts {
     this.firstAccount = LEVELS + model.levels.length + model.causes.length;
     this.accounts = accounts;
     this.periods = charges?.credits ? new Periods(model.services.count, charges.credits, horizon) : null;
-    this.collected = collects ? noDurations() : [];
+    this.collected = noDurations();
 
     const sums = calls.newSums(runner, this.firstAccount, ...sightOf(model, what, years));
     engine.floats(calls.rto(sums))().set(rtoOf(what));
@@ -116,7 +117,7 @@ export class Watch implements Bill, Accounts {
     const { engine } = this.handlers;
     const { calls } = engine;
     const octave = engine.floats(calls.octave());
-    for (const [which, durations] of this.collected.slice(0, YEARLY + 1).entries()) {
+    for (const [which, durations] of this.collected.slice(0, this.collects ? YEARLY + 1 : 0).entries()) {
       for (let n = 0, end = 0; end >= 0; n++) {
         end = calls.drain(this.sums, which, n);
         if (end > 0) durations.addPacked(octave().subarray(0, end));
@@ -174,7 +175,7 @@ export class Watch implements Bill, Accounts {
       costOfYears[year] = downOfYears[year]! * perSecond + dearer[year]! / this.handlers.model.services.count;
     }
     if (periods) this.row[CREDITS] = periods.charge(costOfYears);
-    for (const cost of costOfYears) this.collected[YEARLY_COST]?.add(cost);
+    if (this.collects) for (const cost of costOfYears) this.collected[YEARLY_COST]!.add(cost);
   }
 }
 
