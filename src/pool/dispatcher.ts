@@ -18,6 +18,9 @@ const LONG = 500;
  */
 const PATIENCE = { least: 2000, most: 20_000 } as const;
 
+/** Milliseconds of a work that tell its pace. */
+const PACE = 30;
+
 interface Job {
   readonly task: Task;
   readonly offer: Offer;
@@ -36,6 +39,9 @@ export class Dispatcher implements Pool {
   /** The task that this thread is in: since when, and the first offer that is its own. */
   private within = { since: Number.NEGATIVE_INFINITY, from: 0 };
   private longest = 0;
+  /** Of each work when it was first told of, and how far it was then; the most milliseconds that any had left at its pace. */
+  private readonly works = new WeakMap<object, { readonly since: number; readonly share: number }>();
+  private foreseen = 0;
 
   constructor(
     private readonly hands: readonly Hands[],
@@ -43,10 +49,18 @@ export class Dispatcher implements Pool {
   ) {}
 
   room(): number {
-    const others = this.hands.reduce((sum, some) => sum + some.count(), 0);
+    const others = this.hands.reduce((sum, some) => sum + some.count(this.foreseen), 0);
     this.collect();
     if (performance.now() - this.within.since < LONG) return 0;
     return others > 0 ? AHEAD * (1 + others) : this.store ? 1 : 0;
+  }
+
+  advanced(work: object, share: number): void {
+    const now = performance.now();
+    const first = this.works.get(work);
+    if (!first) this.works.set(work, { since: now, share });
+    else if (share > first.share && now - first.since > PACE)
+      this.foreseen = Math.max(this.foreseen, ((now - first.since) * (1 - share)) / (share - first.share));
   }
 
   begin<Result>(task: Task<Result>): Begun<Result> {

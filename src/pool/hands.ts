@@ -18,8 +18,8 @@ export interface Reply {
 
 /** Some who do tasks. Studies are synchronous, so nothing here may wait for the event loop of the thread that asks. */
 export interface Hands {
-  /** How many tasks they can do at once, as of now. */
-  count(): number;
+  /** How many tasks they can do at once, as of now. @param foreseen milliseconds of work that are known to be left. */
+  count(foreseen: number): number;
   offer(offer: Offer): void;
   /** The next reply that has come. */
   receive(): Reply | undefined;

@@ -8,6 +8,13 @@ import type { Hands, Offer, Reply } from "./hands.js";
 /** Milliseconds of work before the first thread is started, and from one to the next: a short question starts none, or few. */
 const FIRST_AFTER = 500;
 const NEXT_AFTER = 30;
+/** Work that is foreseen to take so many milliseconds starts them at once. Its pace at first is several times slower than later. */
+const LONG = 3000;
+/**
+ * Node compiles and collects on other cores, the more the more varied the work, and every thread compiles for itself. One that finds less
+ * than this share of a core idle, over so many milliseconds and the last third of the time, slows the others by more than it does.
+ */
+const IDLE = { share: 0.8, over: 400 } as const;
 
 export const MOST_THREADS = 512;
 
@@ -26,19 +33,27 @@ export function started(script: string, data: object = {}): { readonly worker: W
 /** Threads beside the one that asks. */
 export class Threads implements Hands {
   private readonly all: ReturnType<typeof started>[] = [];
-  private since: number | undefined;
+  private most: number;
+  /** From when on they are started. */
+  private from: number | undefined;
+  private readonly load: Load | undefined;
 
-  constructor(
-    private most: number,
-    private readonly after = FIRST_AFTER,
-  ) {}
+  /** @param workers threads in all; undefined: one for each core that is idle. */
+  constructor(workers: number | undefined) {
+    this.most = (workers ?? cores()) - 1;
+    this.load = workers === undefined ? new Load() : undefined;
+  }
 
-  count(): number {
+  count(foreseen: number): number {
     const { all } = this;
-    this.since ??= performance.now();
-    const due = (performance.now() - this.since - this.after) / NEXT_AFTER;
+    if (all.length === this.most) return all.length;
+    const now = performance.now();
+    const isLong = foreseen >= LONG;
+    this.from = Math.min(this.from ?? Number.POSITIVE_INFINITY, now + (isLong ? 0 : FIRST_AFTER));
+    const compiling = isLong || !this.load ? 0 : Math.max(0, this.load.cores() - 1 - all.length);
+    const wanted = Math.min(Math.floor(this.most + 1 - IDLE.share - compiling), 1 + (now - this.from) / NEXT_AFTER);
     try {
-      while (all.length < this.most && all.length <= due) {
+      while (all.length + 1 <= wanted) {
         const thread = started("thread");
         // What a thread that has died had taken is done again (`PATIENCE`).
         thread.worker.on("error", () => {}).unref();
@@ -65,6 +80,25 @@ export class Threads implements Hands {
 
   close(): Promise<unknown> {
     return Promise.all(this.all.splice(0).map(({ worker }) => worker.terminate()));
+  }
+}
+
+/** How busy this program keeps the machine. */
+class Load {
+  private readonly begun = performance.now();
+  private since = this.begun;
+  private used = process.cpuUsage();
+  private last = 0;
+
+  /** In cores, as last measured. */
+  cores(): number {
+    const now = performance.now();
+    if (now - this.since < Math.max(IDLE.over, (now - this.begun) / 3)) return this.last;
+    const { user, system } = process.cpuUsage(this.used);
+    this.last = (user + system) / 1000 / (now - this.since);
+    this.since = now;
+    this.used = process.cpuUsage();
+    return this.last;
   }
 }
 

@@ -5,7 +5,7 @@ import { type Problem, quote } from "../notation/document/problem.js";
 import type { Overrides } from "../scenario/overrides.js";
 import type { Ask, SoFar } from "../study/method/ask.js";
 import { sharedCell } from "./hands.js";
-import { cores, MOST_THREADS, started } from "./threads.js";
+import { MOST_THREADS, started } from "./threads.js";
 
 /** Who computes. The answer is the same whatever this says. */
 export interface Computing {
@@ -25,7 +25,7 @@ export interface Call {
   readonly name: Name;
   readonly given: readonly unknown[];
   readonly ask: Partial<Ask>;
-  readonly workers: number;
+  readonly workers: number | undefined;
   readonly keep: string | undefined;
   /** Milliseconds, where the time is limited; and a cell that is set once `goOn` says no. */
   readonly left: number | undefined;
@@ -49,7 +49,7 @@ async function called<N extends Name>(
   computing: Computing,
 ): Answer<N> {
   askFrom(asked);
-  const { workers = cores(), keep, signal } = checked(computing);
+  const { workers, keep, signal } = checked(computing);
   signal?.throwIfAborted();
   const { progress, goOn, left, exact: { progress: _, goOn: __, ...exact } = {}, ...ask } = asked;
   const stop = goOn && sharedCell();
@@ -97,7 +97,7 @@ const asking =
   async (scenario: Given, overrides: Overrides = {}, ask: Partial<Ask> = {}, computing: Computing = {}): Answer<N> =>
     called(name, [textOf(scenario), textsIn(overrides)], ask, computing);
 
-/** `simulate` on all cores, while the event loop goes on; and so the others. */
+/** `simulate` on all while the event loop goes on; and so the others. */
 export const simulateAsync = asking("simulate");
 export const solveAsync = asking("solve");
 export const stackAsync = asking("stack");

@@ -45,6 +45,11 @@ describe("whoever does its tasks, the same bytes come of", () => {
     expect(await sameByStrangers(() => stack(file("stack/tiers"), {}, { ...SHORT, method }))).toContain("service");
   });
 
+  it("a stack whose services share sites", async () => {
+    const run = () => stack(file("stack/shop-in-three-zones"), {}, { ...SHORT, maxEvents: 150_000 });
+    expect(await sameByStrangers(run)).toContain("strikes");
+  });
+
   it("a plan", async () => {
     const needs = {
       downtimeCost: "$500/min",

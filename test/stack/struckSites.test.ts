@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { exactFigures } from "../../src/figures/exact.js";
 import { DOWN } from "../../src/kernel/model.js";
 import { masterKey } from "../../src/kernel/streams.js";
-import { Aftermath } from "../../src/readings/accelerate/aftermath.js";
+import { Aftermath, rateOf } from "../../src/readings/accelerate/aftermath.js";
 import { DEFAULT_ASK } from "../../src/study/method/ask.js";
 import { forgottenAfter } from "../../src/study/stack/longRun.js";
 import { modelOf } from "../../src/study/stack/stackQuestion.js";
@@ -40,11 +40,11 @@ describe("what follows the strikes of sites", () => {
     const strikes = model.sharedClocks.map(({ activity, subject }) => ({ activity, subject, life: 4000 * HOUR }));
     const span = { forget: forgottenAfter(question), outage: 10 * HOUR };
     const aftermath = new Aftermath(model, masterKey("two zones"), strikes, span);
-    const copies = Array.from({ length: 4000 }, () => {
-      aftermath.next();
-      return { seconds: aftermath.seconds, down: aftermath.levels[DOWN]! };
+    const copies = Array.from({ length: 4000 }, (_, number) => {
+      const { seconds, levels } = aftermath.followed(number);
+      return { seconds, down: levels[DOWN]! };
     });
-    const cycle = 1 / aftermath.rate + mean(copies.map(({ seconds }) => seconds));
+    const cycle = 1 / rateOf(strikes) + mean(copies.map(({ seconds }) => seconds));
     const down = copies.map((copy) => copy.down);
     const error = Math.sqrt(mean(down.map((x) => (x - mean(down)) ** 2)) / down.length);
     const q = 10 / 4010;

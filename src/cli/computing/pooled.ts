@@ -6,7 +6,7 @@ import { Dispatcher, type Store } from "../../pool/dispatcher.js";
 import { Kept } from "../../pool/kept.js";
 import type { Address } from "../../pool/queue/address.js";
 import { type News, Queue } from "../../pool/queue/queue.js";
-import { cores, Threads } from "../../pool/threads.js";
+import { Threads } from "../../pool/threads.js";
 import { queueOf, workersOf } from "../flags/poolFlags.js";
 import { reasonOf } from "../outputs/place.js";
 import { joined, newsText, say } from "./queueNews.js";
@@ -15,7 +15,7 @@ type Flags = Readonly<Record<string, unknown>>;
 
 /** Does the work of a command with the help that its flags name. @param store results that there are already. @throws InputProblems */
 export async function pooled(flags: Flags, work: () => Promise<number>, store?: Store): Promise<number> {
-  const threads = new Threads((workersOf(flags) ?? cores()) - 1);
+  const threads = new Threads(workersOf(flags));
   const address = store ? undefined : queueOf(flags);
   const kept = flags.keep === undefined ? undefined : keptIn(String(flags.keep));
   const queue = address && (await queueAt(address));

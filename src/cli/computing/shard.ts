@@ -86,6 +86,7 @@ async function shareOf(handler: () => Promise<unknown>, isOwn: (task: number) =>
   const dividing: Pool = {
     room: () => helping.room(),
     begin: (task) => helping.begin(task),
+    advanced: (work, share) => helping.advanced?.(work, share),
     divide(tasks) {
       delete dividing.divide;
       const own = tasks.filter((_, i) => isOwn(i));

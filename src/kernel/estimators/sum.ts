@@ -7,6 +7,7 @@ export function compensatedSum(values: ArrayLike<number>): number {
   let lost = 0;
   for (let i = 0; i < values.length; i++) {
     const value = values[i];
+    if (value === 0) continue;
     const next = sum + value;
     lost += Math.abs(sum) >= Math.abs(value) ? sum - next + value : value - next + sum;
     sum = next;

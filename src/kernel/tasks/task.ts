@@ -24,6 +24,8 @@ export interface Pool {
   /** How many tasks are worth beginning before their results are needed; 0 while one is better off alone. */
   room(): number;
   begin<Result>(task: Task<Result>): Begun<Result>;
+  /** Told which share of some work is done, so that it sees early whether that will be long. */
+  advanced?(work: object, share: number): void;
   /** Of a shard: it is told the bulk of the work, and ends the study there. */
   divide?(tasks: readonly Task[]): never;
 }
@@ -69,6 +71,7 @@ export function* resultsOf<Result>(tasks: readonly Task<Result>[]): Generator<Re
   const begun: Begun<Result>[] = [];
   try {
     for (let done = 0; done < tasks.length; done++) {
+      pool.advanced?.(tasks, done / tasks.length);
       const end = Math.min(tasks.length, done + Math.max(1, pool.room()));
       while (done + begun.length < end) begun.push(pool.begin(tasks[done + begun.length]!));
       yield begun.shift()!.result();

@@ -22,6 +22,32 @@ export interface YamlText {
 
 /** Reads one YAML document; an empty one is an empty block. Never throws for what stands in the text. */
 export function readYaml(written: string, file: string, most: Limits = OF_A_SCENARIO): YamlText {
+  const data = asProgramsWrite(written);
+  if (data === undefined) return parsed(written, file, most);
+  // A plan reads hundreds of these, and seldom asks for a place in one.
+  let whole: YamlText | undefined;
+  const places = () => (whole ??= parsed(written, file, most));
+  return { data, problems: [], locate: (finding) => places().locate(finding), textAt: (path) => places().textAt(path) };
+}
+
+/** Within every limit, however it is nested. */
+const SHORT = { characters: 4000, blocks: 60 } as const;
+/** Keys that mean more than they say, or that begin or end with a blank, and whatever is no plain letter. */
+const ODD = /"(<<|__proto__)":|" | "|[^ -~€£]|\\/;
+
+/** The block that a short text is the JSON of, just as `JSON.stringify` writes it: YAML reads the same of it. Else undefined. */
+function asProgramsWrite(text: string): unknown {
+  if (!text.startsWith('{"') || text.length > SHORT.characters || ODD.test(text)) return undefined;
+  if (text.split(/[[{]/).length > SHORT.blocks) return undefined;
+  try {
+    const data: unknown = JSON.parse(text);
+    return JSON.stringify(data) === text ? data : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function parsed(written: string, file: string, most: Limits): YamlText {
   // A line may end as on an old Mac, which the parser takes for part of a value. The new text is as long, so that places stay.
   const text = withoutJsonComments(written.replace(/\r(?!\n)/g, "\n"));
   const read = textRead(text, file, most);

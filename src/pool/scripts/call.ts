@@ -28,7 +28,7 @@ const progress: Progress = (done, of, soFar, what) => {
 };
 
 const answer = { ...answers }[name] as (...given: unknown[]) => unknown;
-const pool = new Dispatcher([new Threads(workers - 1)], keep === undefined ? undefined : new Kept(keep));
+const pool = new Dispatcher([new Threads(workers)], keep === undefined ? undefined : new Kept(keep));
 withPool(pool, () => answer(...given, { ...ask, ...limit, progress })).then(
   (result) => tell({ result }),
   (error: unknown) => {

@@ -3,7 +3,6 @@ import { exponential } from "../../kernel/laws/exponential.js";
 import { immediate } from "../../kernel/laws/immediate.js";
 import { exp } from "../../kernel/maths.js";
 import type { Model } from "../../kernel/model.js";
-import type { Stream } from "../../kernel/stream.js";
 import { Streams } from "../../kernel/streams.js";
 import { Simulation } from "../simulate/simulation.js";
 
@@ -16,12 +15,25 @@ export interface Strike {
 }
 
 /** How long it is looked at. Seconds. */
-interface Span {
+export interface Span {
   /** After the last thing that was struck is back, until it is forgotten. */
   readonly forget: number;
   /** How long what is struck is down, about: meanwhile the others are struck more often, and weighted. */
   readonly outage: number;
 }
+
+/** A copy that was followed. */
+export interface Followed {
+  /** Its length in seconds, and of each level how long it lasted and how often it rose, all weighted. */
+  readonly seconds: number;
+  readonly levels: Float64Array;
+  readonly rises: Float64Array;
+  /** Its activities, and those of the trunk since the copy before. */
+  readonly events: number;
+}
+
+/** Strikes a second while nothing is down. */
+export const rateOf = (strikes: readonly Strike[]): number => strikes.reduce((sum, { life }) => sum + 1 / life, 0);
 
 /** From one moment that is looked at to the next, as a share of the mean time between strikes. */
 const PAUSE = 0.05;
@@ -38,18 +50,15 @@ const PUSH = 0.5;
  * copies together (the balance heuristic), which is never above two.
  */
 export class Aftermath {
-  /** Of the copy last followed: its length in seconds, and of each level how long it lasted and how often it rose, all weighted. */
-  seconds = 0;
-  readonly levels: Float64Array;
-  readonly rises: Float64Array;
-  /** Activities of all so far. */
-  events = 0;
-  /** Strikes a second while nothing is down. */
-  readonly rate: number;
+  /** Of the copy that is being followed. */
+  private seconds = 0;
+  private readonly levels: Float64Array;
+  private readonly rises: Float64Array;
+  private readonly rate: number;
 
   private readonly trunk: Simulation;
   private readonly copy: Simulation;
-  private readonly stream: Stream;
+  private readonly streams: Streams;
   /** How much faster the clocks run in a copy that is pushed. */
   private readonly push: number;
   private readonly lives: readonly Law[];
@@ -59,8 +68,10 @@ export class Aftermath {
   /** Of each rare clock: does it run? */
   private readonly runs: boolean[];
   /** The last moment of the trunk that was looked at, and when something rare was last down on it. */
-  private at: number;
+  private at = 0;
   private calmSince = 0;
+  /** The copy whose moment that is. */
+  private reached = Number.POSITIVE_INFINITY;
 
   constructor(
     private readonly model: Model,
@@ -72,29 +83,46 @@ export class Aftermath {
     this.rises = new Float64Array(model.levels.length);
     this.now = new Float64Array(model.levels.length);
     this.before = new Float64Array(model.levels.length);
-    this.rate = strikes.reduce((sum, { life }) => sum + 1 / life, 0);
+    this.rate = rateOf(strikes);
     this.push = strikes.length === 1 ? 1 : Math.max(1, PUSH / (this.rate * span.outage));
     this.lives = strikes.map(({ life }) => exponential({ mean: life }));
     this.runs = strikes.map(() => true);
-    this.stream = new Streams(master, ["aftermath"]).of(0);
+    this.streams = new Streams(master, ["aftermath"]);
     this.trunk = new Simulation(model, master);
-    this.trunk.reset(0);
-    // Other draws than those of the trunk, or copies set out soon after one another would meet the same.
     this.copy = new Simulation(model, master);
-    this.copy.reset(1);
-    this.at = 1 / this.rate;
   }
 
-  /** Follows another copy. */
-  next(): void {
-    const { trunk, copy, span } = this;
+  /** Follows the copy of a number from 0 on, which depends on no other. In rising order the trunk is simulated only once. */
+  followed(number: number): Followed {
+    const { trunk, copy } = this;
+    if (number <= this.reached) this.begin();
+    while (this.reached < number - 1) this.reachNext();
     const before = trunk.events;
-    do this.goOn();
-    while (this.at - this.calmSince < span.forget);
-    copy.restore({ ...trunk.snapshot(), streams: copy.snapshot().streams });
+    this.reachNext();
+    // Other draws than those of the trunk, or copies set out soon after one another would meet the same.
+    copy.restore(trunk.snapshot(1 + number));
+    this.streams.replication(number);
     this.strike();
-    this.follow(this.stream.uniform() < 0.5 ? this.push : 1);
-    this.events += copy.events - before;
+    this.follow(this.streams.of(0).uniform() < 0.5 ? this.push : 1);
+    return {
+      seconds: this.seconds,
+      levels: this.levels.slice(),
+      rises: this.rises.slice(),
+      events: copy.events - before,
+    };
+  }
+
+  private begin(): void {
+    this.trunk.reset(0);
+    this.at = 1 / this.rate;
+    this.calmSince = 0;
+    this.reached = -1;
+  }
+
+  private reachNext(): void {
+    do this.goOn();
+    while (this.at - this.calmSince < this.span.forget);
+    this.reached++;
   }
 
   /** To the next moment that may be looked at. */
@@ -116,7 +144,7 @@ export class Aftermath {
   /** One of the rare clocks strikes, each as often as its rate says; how long the others have left is drawn anew. */
   private strike(): void {
     const { strikes, copy, lives } = this;
-    let left = this.stream.uniform() * this.rate;
+    let left = this.streams.of(0).uniform() * this.rate;
     const struck = strikes.findIndex(({ life }) => {
       left -= 1 / life;
       return left < 0;

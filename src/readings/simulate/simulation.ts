@@ -109,8 +109,8 @@ export class Simulation<W extends World = World> extends Timers implements Decla
     this.listener.heard(mark, subject);
   }
 
-  /** Everything that decides what comes next, as plain data; to be taken between steps. */
-  snapshot(): Snapshot {
+  /** Everything that decides what comes next, as plain data; to be taken between steps. @param streams to go on with other draws. */
+  snapshot(streams: Snapshot["streams"] = this.streams.positions()): Snapshot {
     return {
       now: this.now,
       events: this.events,
@@ -120,7 +120,7 @@ export class Simulation<W extends World = World> extends Timers implements Decla
         .filter(({ isPending }) => isPending === 1)
         .map(({ id, stamp, left, since, speed }) => ({ id, stamp, left, since, speed }))
         .sort((a, b) => a.stamp - b.stamp),
-      streams: this.streams.positions(),
+      streams,
     };
   }
 
@@ -128,7 +128,8 @@ export class Simulation<W extends World = World> extends Timers implements Decla
   restore(from: Snapshot): void {
     this.clear();
     this.world.cells.set(from.cells);
-    this.streams.moveTo(from.streams);
+    if (typeof from.streams === "number") this.streams.replication(from.streams);
+    else this.streams.moveTo(from.streams);
     for (const { id, stamp, left, since, speed } of from.timed) {
       this.now = since;
       this.wind(this.timerOf(id), left, speed);

@@ -10,5 +10,6 @@ export interface Snapshot {
   readonly cells: Int32Array;
   /** The activities that are pending, in the order in which they were booked: those due at one time happen in it. */
   readonly timed: readonly Timed[];
-  readonly streams: Int32Array;
+  /** Where the streams stand, or the replication at whose beginning they do. */
+  readonly streams: Int32Array | number;
 }

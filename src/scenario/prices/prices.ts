@@ -38,10 +38,12 @@ export function priceListName(given: GivenPrices): string | undefined {
 export function currencyOfList(catalogue: Catalogue, given: GivenPrices): string {
   const into = typeof given === "object" ? currencyOf(given[EXCHANGE]) : undefined;
   const prefix = `prices.${priceListName(given) ?? ""}.`;
-  const listed = [...catalogue.presets.values()]
-    .filter(({ id }) => id.startsWith(prefix))
-    .map(({ value }) => currencyOf(priceValue(value)));
-  return into ?? listed.find((currency) => currency !== undefined) ?? "USD";
+  if (into !== undefined) return into;
+  for (const { id, value } of catalogue.presets.values()) {
+    const currency = id.startsWith(prefix) ? currencyOf(priceValue(value)) : undefined;
+    if (currency !== undefined) return currency;
+  }
+  return "USD";
 }
 
 /** What a price list says by this name: one of its own prices, or that of a repair contract. */

@@ -33,6 +33,7 @@ export class Blocks<Block> {
     if (this.next > until) return null;
     if (begun.length === 0) this.end = done;
     if (until < Number.POSITIVE_INFINITY) pool.divide?.(this.tasks(until));
+    pool.advanced?.(this, done / until);
     for (const task of this.tasks(pool.room() - begun.length)) begun.push(pool.begin(task));
     return begun.shift()?.result() ?? null;
   }

@@ -10,6 +10,7 @@ import type { Watch } from "../../readings/simulate/observers/watch.js";
 import { mostEvents, type Pace } from "../../readings/simulate/tooManyEvents.js";
 import { isOver, type Progress, type TimeLimit } from "./ask.js";
 import { OutOfTime, ofLength, paceOfFirst, paceOfOnlyOne, shorter, TooLong } from "./length.js";
+import { Rows } from "./rows.js";
 import { type Seen, Watched } from "./watched.js";
 
 /** How many replications, and when to stop. */
@@ -232,36 +233,4 @@ function isTold(sample: Counted, { level }: Plan): boolean {
 function unavailability(sample: Counted, level: number) {
   const { horizon, unseenOutage = UNSEEN_OUTAGE } = sample.observation;
   return downtimeInterval(sample.column(Column.LEVELS + DOWN), horizon, outageEvents(sample), level, unseenOutage, 1);
-}
-
-/** A table of numbers that grows by rows and is kept by columns, as it is read. */
-class Rows {
-  count = 0;
-  events = 0;
-  private columns: Float64Array[];
-
-  constructor(width: number) {
-    this.columns = Array.from({ length: width }, () => new Float64Array(64));
-  }
-
-  add(row: Float64Array): void {
-    if (this.count === this.columns[0]!.length) this.grow();
-    // New columns hold zeros, and most of a row is: a column that nothing is written to costs no walk through memory.
-    for (let i = 0; i < row.length; i++) if (row[i] !== 0) this.columns[i]![this.count] = row[i]!;
-    this.count++;
-    this.events += row[Column.EVENTS]!;
-  }
-
-  /** One column, as it is so far: not to be written to. */
-  column(index: number): Float64Array {
-    return this.columns[index]!.subarray(0, this.count);
-  }
-
-  private grow(): void {
-    this.columns = this.columns.map((column) => {
-      const longer = new Float64Array(2 * column.length);
-      longer.set(column);
-      return longer;
-    });
-  }
 }

@@ -13,10 +13,13 @@ import { added, atMostAll, exactly, times } from "../../kernel/estimators/estima
 import { positiveTotalInterval } from "../../kernel/estimators/means/positiveTotal.js";
 import { nextLook } from "../../kernel/estimators/stopping.js";
 import { compensatedSum } from "../../kernel/estimators/sum.js";
+import { remembered } from "../../kernel/remembered.js";
 import { masterKey } from "../../kernel/streams.js";
-import { Aftermath } from "../../readings/accelerate/aftermath.js";
+import { task } from "../../kernel/tasks/task.js";
+import { Aftermath, type Followed, rateOf, type Span, type Strike } from "../../readings/accelerate/aftermath.js";
 import { YEAR } from "../../readings/simulate/observers/observation.js";
 import { type Ask, isOver, withPart } from "../method/ask.js";
+import { Blocks } from "../method/blocks.js";
 import { sectionWarnings } from "../warnings.js";
 import type { Combination } from "./combination.js";
 import { forgottenAfter, type LongRun, longestOutage, longRun } from "./longRun.js";
@@ -58,8 +61,8 @@ export function besideStrikes(question: StackQuestion, ask: Ask): (Members & { r
   const calm = membersOf(withoutSharedStrikes(question), { ...withPart(ask, HALF), precision: CALM * ask.precision });
   const strikes = clocks.map(({ activity, subject, life }) => ({ activity, subject, life: life.mean }));
   const outage = Math.max(...clocks.map(({ repair }) => repair.mean));
-  const aftermath = new Aftermath(model, masterKey(`${question.scenario.seed}/struck`), strikes, { forget, outage });
-  const struck = new Struck(model, aftermath, longestOutage(question), ask);
+  const seed = `${question.scenario.seed}/struck`;
+  const struck = new Struck({ model, seed, strikes, span: { forget, outage } }, longestOutage(question), ask);
   struck.follow(calm.together.share(calm.together.whole.down));
   const inSites = new Set(sharedDomains(question).flatMap((domain) => domain.map(({ service }) => service)));
   const alone = calm.alone.map((one, service) =>
@@ -123,35 +126,60 @@ function longRunOf(calm: Combination, struck: Struck, met: ReadonlySet<number>):
   );
 }
 
+/** All that a copy depends on beside its number. */
+interface Striking {
+  readonly model: StackModel;
+  readonly seed: string;
+  readonly strikes: readonly Strike[];
+  readonly span: Span;
+}
+
+const aftermathOf = remembered(
+  ({ model, seed, strikes, span }: Striking) => new Aftermath(model, masterKey(seed), strikes, span),
+  new WeakMap(),
+);
+
+const blockOf = task("strikes", (striking: Striking, from: number, count: number): Followed[] =>
+  Array.from({ length: count }, (_, i) => aftermathOf(striking).followed(from + i)),
+);
+
 /** What follows strikes, over many of them, and what that makes of figures of the calm. */
 class Struck {
   private readonly columns: ReadonlyMap<string, number>;
   private readonly seconds: number[] = [];
   private readonly levels: Float64Array[] = [];
   private readonly rises: Float64Array[] = [];
+  private events = 0;
+  private readonly rate: number;
+  private readonly blocks: Blocks<readonly Followed[]>;
+  /** The next ones, where they were followed elsewhere; last first. */
+  private ready: Followed[] = [];
 
   constructor(
-    model: StackModel,
-    private readonly aftermath: Aftermath,
+    private readonly striking: Striking,
     private readonly unseenOutage: number,
     private readonly ask: Ask,
   ) {
-    this.columns = new Map(model.levels.map((level, column) => [level, column]));
+    this.columns = new Map(striking.model.levels.map((level, column) => [level, column]));
+    this.rate = rateOf(striking.strikes);
+    this.blocks = new Blocks((from, count) => blockOf(striking, from, count));
   }
 
   /** Goes on until it is known well enough what strikes add to the downtime there is in the calm. */
   follow(calm: Estimate): void {
-    const { aftermath, seconds, ask } = this;
+    const { seconds, ask, blocks } = this;
+    blocks.until = Number.POSITIVE_INFINITY;
     const allowed = (STRUCK * ask.precision) / (1 + ask.precision);
     const weight = this.columns.size / WIDE.levels;
-    const isSpent = () => weight > 1 && seconds.length >= WIDE.copies && weight * aftermath.events >= ask.maxEvents;
+    const isSpent = () => weight > 1 && seconds.length >= WIDE.copies && weight * this.events >= ask.maxEvents;
     for (let look = LEAST; ; look = nextLook(look)) {
       while (seconds.length < look && !isSpent() && (seconds.length < FEWEST || !isOver(ask))) this.followOne();
       const { low, high } = this.after(this.levels, "down", this.unseenOutage);
       const { mean } = this.share(calm, "down");
-      if ((high - low) / 2 <= allowed * (mean ?? 0) * this.cycle) return;
-      if (aftermath.events >= ask.maxEvents || isSpent() || isOver(ask)) return;
+      if ((high - low) / 2 <= allowed * (mean ?? 0) * this.cycle) break;
+      if (this.events >= ask.maxEvents || isSpent() || isOver(ask)) break;
     }
+    blocks.drop();
   }
 
   /** A share of time, of which it is known what it is in the calm. */
@@ -165,16 +193,18 @@ class Struck {
   }
 
   private followOne(): void {
-    const { aftermath } = this;
-    aftermath.next();
-    this.seconds.push(aftermath.seconds);
-    this.levels.push(aftermath.levels.slice());
-    this.rises.push(aftermath.rises.slice());
+    const done = this.seconds.length;
+    this.ready = this.blocks.after(done, this.events)?.toReversed() ?? this.ready;
+    const { seconds, levels, rises, events } = this.ready.pop() ?? aftermathOf(this.striking).followed(done);
+    this.seconds.push(seconds);
+    this.levels.push(levels);
+    this.rises.push(rises);
+    this.events += events;
   }
 
   /** Seconds from one strike into the calm to the next. */
   private get cycle(): number {
-    return 1 / this.aftermath.rate + compensatedSum(this.seconds) / this.seconds.length;
+    return 1 / this.rate + compensatedSum(this.seconds) / this.seconds.length;
   }
 
   /** What one strike comes to. */
@@ -186,6 +216,6 @@ class Struck {
 
   private inTheLongRun(calm: Estimate, after: Estimate, unit: number): Estimate {
     const { cycle } = this;
-    return added(times(calm, 1 / (this.aftermath.rate * cycle)), times(after, unit / cycle));
+    return added(times(calm, 1 / (this.rate * cycle)), times(after, unit / cycle));
   }
 }
