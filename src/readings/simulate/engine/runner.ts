@@ -11,6 +11,7 @@ import { Worth } from "./worth.js";
 const { START_IMMEDIATE, START_EXPONENTIAL, START_DETERMINISTIC, START_UNIFORM, START_LOGNORMAL } = Verb;
 const { CANCEL, SCALE, MARK, MARK_RENUMBERED, EXCHANGE, CHOOSE, CHOOSE_RENUMBERED, BRANCH, END } = Verb;
 
+const MOST_SHARED = 64;
 const BEGINNING = new Timer(0);
 
 /** What only JavaScript can do: all that needs the model. States are numbered by it, from `NEW` on. */
@@ -49,6 +50,7 @@ export class Runner extends Timers {
   /** Null while it is `UNKNOWN`. */
   private state: State | null = null;
   private readonly measuring: Worth;
+  private readonly shared: Worth[] = [];
 
   private readonly draft: Draft = new Draft();
   /** The last line of the draft that has been played. */
@@ -151,7 +153,7 @@ export class Runner extends Timers {
   private happen(activity: int): void {
     const { state } = this;
     let branch: Line | null = null;
-    let line = state ? state.scripts[activity] : null;
+    let line = state ? state.scriptOf(activity) : null;
     while (line) {
       const last = this.play(line);
       if (last.verb === END) {
@@ -181,7 +183,7 @@ export class Runner extends Timers {
     end.state = states[reached];
     this.state = end.state;
     if (branch) branch.next = draft.kept();
-    else if (state) state.scripts[activity] = draft.kept();
+    else if (state) state.keep(activity, draft.kept());
   }
 
   private playDraft(): Line {
@@ -193,9 +195,17 @@ export class Runner extends Timers {
     this.host.measure(state ? state.number : UNKNOWN);
     measuring.read(levels, this.firstCause);
     if (!state) return measuring;
+    state.worth = this.keptWorth();
+    return measuring;
+  }
+
+  /** One like that just measured. Many states share a few, which then stay in the cache of the processor. */
+  private keptWorth(): Worth {
+    const { measuring, shared } = this;
+    for (let i = 0; i < shared.length; i++) if (shared[i].isSameAs(measuring)) return shared[i];
     const worth = new Worth(measuring.count);
-    worth.read(levels, this.firstCause);
-    state.worth = worth;
+    worth.read(this.levels, this.firstCause);
+    if (shared.length < MOST_SHARED) shared.push(worth);
     return worth;
   }
 

@@ -7,14 +7,31 @@ import type { Worth } from "./worth.js";
 export class State {
   /** Null until it is measured. */
   worth: Worth | null = null;
-  /** By activity the first line of what its handler does here; null until that is met. */
-  readonly scripts: (Line | null)[] = [];
+  /** Most states are left by one activity nearly always: the first that was met stands here, close at hand. */
+  private usual: int = -1;
+  private usualScript: Line | null = null;
+  /** Those of the others, by activity; empty while there are none. */
+  private readonly scripts: (Line | null)[] = [];
 
   constructor(
     readonly number: int,
-    activities: int,
-  ) {
-    this.scripts.length = activities;
+    private readonly activities: int,
+  ) {}
+
+  /** The first line of what the handler of an activity does here; null until that is met. */
+  scriptOf(activity: int): Line | null {
+    if (activity === this.usual) return this.usualScript;
+    return this.scripts.length === 0 ? null : this.scripts[activity];
+  }
+
+  keep(activity: int, script: Line): void {
+    if (this.usual < 0) {
+      this.usual = activity;
+      this.usualScript = script;
+    } else {
+      this.scripts.length = this.activities;
+      this.scripts[activity] = script;
+    }
   }
 }
 

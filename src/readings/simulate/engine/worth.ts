@@ -29,6 +29,12 @@ export class Worth {
     }
   }
 
+  isSameAs(other: Worth): boolean {
+    if (this.count !== other.count) return false;
+    for (let i = 0; i < this.count; i++) if (this.places[i] !== other.places[i] || this.values[i] !== other.values[i]) return false;
+    return true;
+  }
+
   write(levels: Float64Array): void {
     levels.fill(0);
     for (let i = 0; i < this.count; i++) levels[this.places[i]] = this.values[i];

@@ -143,39 +143,25 @@ export class Paths<D extends Collector> {
 
   // The time is told beforehand rather than handed on: a number that passes through a call may be put on the heap.
   heard(mark: int, subject: int): void {
-    switch (mark) {
-      case FAULT:
-        this.faultAt[subject] = this.now;
-        break;
-      case DETECTED:
-        this.declared(subject);
-        break;
-      case LOST:
-        if (this.marked) this.serviceLost(subject);
-        break;
-      case DECLARED:
-        if (this.marked && this.declaredAt[subject] === NEVER) this.declaredAt[subject] = this.now;
-        break;
-      case RESTORED:
-        if (this.marked) this.serviceRestored(subject);
-        break;
-      case PLANNED:
-        this.lastPlanned = this.now;
-        break;
-      case SPLIT:
-        if (this.counts(this.now)) this.row[SPLITS]++;
-        break;
-      case SITE_DECLARED:
-        // From here, and not from the finding of single nodes, somebody knows that the service is to be recovered elsewhere.
-        if (this.lostAt[0] !== NEVER) this.declaredAt[0] = this.now;
-        break;
-      case SITE_TAKEN:
-        this.siteTaken();
-        break;
-      default:
-        if (mark >= DATA_LOST) this.dataLost(mark - DATA_LOST);
-        else if (mark >= DISRUPTED) this.disrupted(mark - DISRUPTED);
-    }
+    // No switch: a processor foresees its jump less well than a few questions.
+    if (mark >= DISRUPTED) {
+      if (mark < DATA_LOST) this.disrupted(mark - DISRUPTED);
+      else this.dataLost(mark - DATA_LOST);
+    } else if (mark === FAULT) this.faultAt[subject] = this.now;
+    else if (mark === DETECTED) this.declared(subject);
+    else if (mark > RESTORED) this.heardSeldom(mark);
+    else if (!this.marked) return;
+    else if (mark === LOST) this.serviceLost(subject);
+    else if (mark === RESTORED) this.serviceRestored(subject);
+    else if (mark === DECLARED && this.declaredAt[subject] === NEVER) this.declaredAt[subject] = this.now;
+  }
+
+  private heardSeldom(mark: int): void {
+    if (mark === PLANNED) this.lastPlanned = this.now;
+    if (mark === SPLIT && this.counts(this.now)) this.row[SPLITS]++;
+    // From here, and not from the finding of single nodes, somebody knows that the service is to be recovered elsewhere.
+    if (mark === SITE_DECLARED && this.lostAt[0] !== NEVER) this.declaredAt[0] = this.now;
+    if (mark === SITE_TAKEN) this.siteTaken();
   }
 
   private dataLost(kind: int): void {
