@@ -14,7 +14,7 @@ const OPTIONS = "--runtime stub --debug --noAssert --uncheckedBehavior always --
  */
 const SELDOM = `
   __alloc __realloc *#push *#indexOf *withRoom* *maths/scaled Stream#*Outside KeyedStreams#reseed Agenda#grow Agenda#insertFront Bins#open bins/refuse bins/addToLeast
-  Timers#name Timers#leave Timers#endImmediate Runner#reset Runner#learn Runner#playDraft Runner#measured Runner#sampled Runner#aged
+  Timers#name Timers#leave Timers#endImmediate Runner#reset Runner#learn Runner#written Runner#measured Runner#sampled Runner#aged
   Sums#finish Sums#follow Sums#goesOn Sums#account Sums#chargeYears Paths*#violated Paths*#yearViolated Paths*#dataLost Paths*#heardSeldom`;
 
 const textOf = (file) => readFileSync(file, "utf8").replaceAll("\r", "");

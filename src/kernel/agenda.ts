@@ -55,18 +55,19 @@ export class Agenda {
     this.inFront = 0;
   }
 
-  /** Adds an entry: `time` a number, not NaN; `id` and `stamp` 32-bit integers that `take` gives back, the stamp unlike those of its time. */
-  schedule(time: number, id: int, stamp: int): void {
+  /** Adds an entry: `time` a number, not NaN; `id` and `stamp` 32-bit integers that `take` gives back, the stamp unlike those of its time. True: it is the earliest. */
+  schedule(time: number, id: int, stamp: int): boolean {
     if (this.comesFirst(time, stamp)) {
       if (this.inFront) this.insertFront();
       this.inFront = 1;
       this.frontTime = time;
       this.frontId = id;
       this.frontStamp = stamp;
-    } else {
-      this.newTime = time;
-      this.insert(id, stamp);
+      return true;
     }
+    this.newTime = time;
+    this.insert(id, stamp);
+    return false;
   }
 
   private insertFront(): void {

@@ -47,6 +47,8 @@ export class Timers {
   protected next: Timer = UNUSED;
   /** The stamp last given out: who started earlier has the lower one. */
   protected sequence: int = 0;
+  /** The last that was booked before all others: it is mostly the next, and need not be looked up. */
+  private soonest: Timer = UNUSED;
   private readonly timers: Timer[] = [];
   private readonly agenda: Agenda = new Agenda(64);
 
@@ -152,7 +154,7 @@ export class Timers {
     if (timer.entryTime <= due) return;
     timer.entry = stamp;
     timer.entryTime = due;
-    this.agenda.schedule(due, timer.id, stamp);
+    if (this.agenda.schedule(due, timer.id, stamp)) this.soonest = timer;
   }
 
   /** Takes the next activity that is still pending out of the agenda. */
@@ -161,7 +163,7 @@ export class Timers {
     for (;;) {
       const id = agenda.take();
       if (id < 0) break;
-      const timer = this.timers[id];
+      const timer = id === this.soonest.id ? this.soonest : this.timers[id];
       if (agenda.takenStamp !== timer.entry) continue;
       timer.entry = 0;
       timer.entryTime = Number.POSITIVE_INFINITY;

@@ -16,20 +16,28 @@ export function newRunner(
   return new Runner(host, activities, streams, firstCause, worths, members);
 }
 
-export function line(runner: Runner, verb: int, what: int, subject: int): void {
-  runner.line(verb, what, subject);
+export function keep(runner: Runner): void {
+  runner.keep();
 }
 
-export function lineOf(runner: Runner, verb: int, activity: int, speed: number, first: number, second: number): void {
-  runner.lineOf(verb, activity, speed, first, second);
+export function declared(
+  runner: Runner,
+  verb: int,
+  what: int,
+  subject: int,
+  speed: number,
+  first: number,
+  second: number,
+): void {
+  runner.declared(verb, what, subject, speed, first, second);
 }
 
-export function weigh(runner: Runner, branch: int, weight: number): void {
-  runner.weigh(branch, weight);
+export function weigh(runner: Runner, weight: number): void {
+  runner.weigh(weight);
 }
 
-export function choose(runner: Runner): int {
-  return runner.choose();
+export function choose(runner: Runner, stream: int, subject: int, isRenumbered: boolean): int {
+  return runner.choose(stream, subject, isRenumbered);
 }
 
 export function now(runner: Runner): number {
@@ -73,7 +81,7 @@ export function begin(sums: Sums, replication: number, from: number, ofAllAges: 
 }
 
 /** True: the replication is over, and its sums are there. */
-export function follow(sums: Sums, most: number): boolean {
+export function follow(sums: Sums, most: int): boolean {
   if (!sums.follow(most)) return false;
   sums.finish();
   return true;

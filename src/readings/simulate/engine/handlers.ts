@@ -12,7 +12,7 @@ import { NEW, UNKNOWN, Verb } from "./terms.js";
 
 // Constants of this module, not fields of another's object: the compiler then knows their values in the hot paths.
 const { START_IMMEDIATE, START_EXPONENTIAL, START_DETERMINISTIC, START_UNIFORM, START_LOGNORMAL, START_OTHER } = Verb;
-const { CANCEL, SCALE, MARK, MARK_RENUMBERED, EXCHANGE, CHOOSE, CHOOSE_RENUMBERED } = Verb;
+const { CANCEL, SCALE, MARK, MARK_RENUMBERED, EXCHANGE } = Verb;
 
 const stream = new Stream();
 
@@ -31,10 +31,9 @@ export class Handlers implements Host, Declare {
   private loaded = UNKNOWN;
   /** Will the script of the present handler be kept? */
   private isKept = false;
-  /** Laws that the engine cannot draw from: those of scripts that are kept, and behind them those of the present one. */
+  /** Laws that the engine cannot draw from: those of scripts that are kept, and behind them the one last met. */
   private readonly laws: Law[] = [];
   private readonly numbers = new Map<Law, number>();
-  private lawCount = 0;
   /** The group whose members are renumbered, and the marks that name one, a bit for each. */
   private readonly group: number;
   private readonly marks: number;
@@ -73,7 +72,7 @@ export class Handlers implements Host, Declare {
     const { model, world, memo, numbering } = this;
     const pays = memo.pays(events);
     this.isKept = pays && state !== UNKNOWN;
-    this.lawCount = this.numbers.size;
+    if (this.isKept) this.calls.keep(this.runner);
     this.load(state);
     this.loaded = UNKNOWN;
     if (state === NEW) model.begin(world, this);
@@ -111,45 +110,64 @@ export class Handlers implements Host, Declare {
     const id = this.numbering.firstOf[activity]! + subject;
     switch (law.kind) {
       case "exponential":
-        return calls.lineOf(runner, START_EXPONENTIAL, id, speed, law.mean, 0);
+        return calls.declared(runner, START_EXPONENTIAL, id, 0, speed, law.mean, 0);
       case "lognormal":
-        return calls.lineOf(runner, START_LOGNORMAL, id, speed, (law as Lognormal).median, (law as Lognormal).sigma);
+        return calls.declared(
+          runner,
+          START_LOGNORMAL,
+          id,
+          0,
+          speed,
+          (law as Lognormal).median,
+          (law as Lognormal).sigma,
+        );
       case "uniform": {
         const { from, to } = law as Uniform;
-        return calls.lineOf(runner, START_UNIFORM, id, speed, from, to - from);
+        return calls.declared(runner, START_UNIFORM, id, 0, speed, from, to - from);
       }
       case "deterministic":
-        return calls.lineOf(runner, START_DETERMINISTIC, id, speed, law.mean, 0);
+        return calls.declared(runner, START_DETERMINISTIC, id, 0, speed, law.mean, 0);
       case "immediate":
-        return calls.lineOf(runner, START_IMMEDIATE, id, speed, 0, 0);
+        return calls.declared(runner, START_IMMEDIATE, id, 0, speed, 0, 0);
       default:
-        return calls.lineOf(runner, START_OTHER, id, speed, this.numberOf(law), 0);
+        return calls.declared(runner, START_OTHER, id, 0, speed, this.numberOf(law), 0);
     }
   }
 
   cancel(activity: number, subject: number): void {
-    this.calls.lineOf(this.runner, CANCEL, this.numbering.firstOf[activity]! + subject, 0, 0, 0);
+    this.calls.declared(this.runner, CANCEL, this.numbering.firstOf[activity]! + subject, 0, 0, 0, 0);
   }
 
   scale(activity: number, subject: number, speed: number): void {
-    this.calls.lineOf(this.runner, SCALE, this.numbering.firstOf[activity]! + subject, speed, 0, 0);
+    this.calls.declared(this.runner, SCALE, this.numbering.firstOf[activity]! + subject, 0, speed, 0, 0);
   }
 
   choose(choice: number, subject: number, weights: readonly number[]): number {
     const { calls, runner } = this;
     if (weights[0]! >= 1) return 0;
-    const verb = this.model.choices[choice]!.group === this.group ? CHOOSE_RENUMBERED : CHOOSE;
-    calls.line(runner, verb, this.numbering.firstChoice[choice]!, subject);
-    for (let i = 0; i < weights.length; i++) calls.weigh(runner, i, weights[i]!);
-    return calls.choose(runner);
+    for (let i = 0; i < weights.length; i++) calls.weigh(runner, weights[i]!);
+    return calls.choose(
+      runner,
+      this.numbering.firstChoice[choice]!,
+      subject,
+      this.model.choices[choice]!.group === this.group,
+    );
   }
 
   mark(mark: number, subject: number): void {
-    this.calls.line(this.runner, mark < 32 && (this.marks >> mark) & 1 ? MARK_RENUMBERED : MARK, mark, subject);
+    this.calls.declared(
+      this.runner,
+      mark < 32 && (this.marks >> mark) & 1 ? MARK_RENUMBERED : MARK,
+      mark,
+      subject,
+      0,
+      0,
+      0,
+    );
   }
 
   exchanged(one: number, other: number): void {
-    this.calls.line(this.runner, EXCHANGE, one, other);
+    this.calls.declared(this.runner, EXCHANGE, one, other, 0, 0, 0);
   }
 
   private load(state: number): void {
@@ -162,8 +180,9 @@ export class Handlers implements Host, Declare {
   private numberOf(law: Law): number {
     const known = this.numbers.get(law);
     if (known !== undefined) return known;
-    if (this.isKept) this.numbers.set(law, this.lawCount);
-    this.laws[this.lawCount] = law;
-    return this.lawCount++;
+    const { size } = this.numbers;
+    if (this.isKept) this.numbers.set(law, size);
+    this.laws[size] = law;
+    return size;
   }
 }

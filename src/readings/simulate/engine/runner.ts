@@ -4,12 +4,12 @@ import { exp } from "../../../kernel/maths.js";
 import { type int, truncated } from "../../../kernel/portable.js";
 import type { Paths } from "../observers/paths.js";
 import { Timer, Timers } from "../timers.js";
-import { Draft, type Line, State } from "./scripts.js";
+import { Choice, Deed, Script, State } from "./scripts.js";
 import { NEW, UNKNOWN, Verb } from "./terms.js";
 import { Worth } from "./worth.js";
 
 const { START_IMMEDIATE, START_EXPONENTIAL, START_DETERMINISTIC, START_UNIFORM, START_LOGNORMAL } = Verb;
-const { CANCEL, SCALE, MARK, MARK_RENUMBERED, EXCHANGE, CHOOSE, CHOOSE_RENUMBERED, BRANCH, END } = Verb;
+const { CANCEL, SCALE, MARK, MARK_RENUMBERED, EXCHANGE } = Verb;
 
 const MOST_SHARED = 64;
 const BEGINNING = new Timer(0);
@@ -29,7 +29,7 @@ export interface Host {
 }
 
 /**
- * Takes a replication from activity to activity. What a handler declares is written down as a script, and then played. A handler goes by
+ * Takes a replication from activity to activity. What a handler declares is done, and may be written down as a script. A handler goes by
  * nothing but the cells of the world and the branches drawn, so where a state comes again its script is played without it. Delays and
  * branches are drawn anew: no result depends on what is remembered.
  */
@@ -52,11 +52,15 @@ export class Runner extends Timers {
   private readonly measuring: Worth;
   private readonly shared: Worth[] = [];
 
-  private readonly draft: Draft = new Draft();
-  /** The last line of the draft that has been played. */
-  private played: Line = this.draft.head;
-  /** The branch that was told last. */
-  private branch: Line = this.draft.head;
+  /** What is being told by the present handler. */
+  private readonly deed: Deed = new Deed();
+  private told: Choice = new Choice();
+  /** Its script since the last choice, and the last deed of that; null where it is not kept. */
+  private draft: Script | null = null;
+  private last: Deed | null = null;
+  /** What that script follows: an activity in the present state, or else a branch of a choice. */
+  private choice: Choice | null = null;
+  private way: int = 0;
   /** The branches that the present activity has drawn, and how many of them its handler has not come to yet: so far its script is known. */
   private readonly drawn: int[] = [];
   private behind: int = 0;
@@ -110,84 +114,102 @@ export class Runner extends Timers {
     return this.measured();
   }
 
-  /** For the host: a handler marks something, or members have changed numbers. */
-  line(verb: int, what: int, subject: int): void {
-    if (this.behind > 0) return;
-    const line = this.draft.append(verb);
-    line.what = what;
-    line.subject = subject;
+  /** For the host: what the present handler declares is to be kept. */
+  keep(): void {
+    this.draft = new Script();
+    this.last = null;
   }
 
-  /** For the host: a handler declares something of an activity. */
-  lineOf(verb: int, activity: int, speed: number, first: number, second: number): void {
+  /** For the host: a handler declares something. */
+  declared(verb: int, what: int, subject: int, speed: number, first: number, second: number): void {
     if (this.behind > 0) return;
-    const line = this.draft.append(verb);
-    line.timer = this.timerOf(activity);
-    line.speed = speed;
-    line.first = first;
-    line.second = second;
+    const told = this.draft ? this.written() : this.deed;
+    told.verb = verb;
+    told.what = what;
+    told.subject = subject;
+    if (verb < MARK) told.timer = this.timerOf(what);
+    told.speed = speed;
+    told.first = first;
+    told.second = second;
+    this.perform(told);
   }
 
-  /** For the host: a branch of the choice that was told last. */
-  weigh(branch: int, weight: number): void {
-    if (this.behind > 0) return;
-    const line = this.draft.line(BRANCH);
-    line.what = branch;
-    line.first = weight;
-    if (branch === 0) this.draft.last.next = line;
-    else this.branch.other = line;
-    this.branch = line;
+  /** For the host: the next branch of a choice. */
+  weigh(weight: number): void {
+    if (this.behind === 0) this.told.weights.push(weight);
   }
 
-  /** For the host: which of these branches is it? */
-  choose(): int {
-    const { drawn } = this;
+  /** For the host: a handler chooses one of these branches. */
+  choose(stream: int, subject: int, isRenumbered: boolean): int {
+    const { drawn, told } = this;
     if (this.behind > 0) return drawn[drawn.length - this.behind--];
-    const branch = this.branchOf(this.playDraft());
-    this.draft.last = branch;
-    this.played = branch;
-    return branch.what;
+    told.stream = stream;
+    told.subject = subject;
+    told.isRenumbered = isRenumbered;
+    const branch = this.branchOf(told);
+    if (this.draft) {
+      told.scripts.length = told.weights.length;
+      this.finished().choice = told;
+      this.keep();
+      this.choice = told;
+      this.way = branch;
+      this.told = new Choice();
+    } else told.weights.length = 0;
+    return branch;
   }
 
   /** Plays the script of an activity, choice by choice, as far as it is known. */
   private happen(activity: int): void {
-    const { state } = this;
-    let branch: Line | null = null;
-    let line = state ? state.scriptOf(activity) : null;
-    while (line) {
-      const last = this.play(line);
-      if (last.verb === END) {
-        this.state = last.state;
+    const { state, drawn } = this;
+    let choice: Choice | null = null;
+    let script = state ? state.scriptOf(activity) : null;
+    while (script) {
+      let deed = script.deeds;
+      while (deed) {
+        this.perform(deed);
+        deed = deed.next;
+      }
+      if (script.state) {
+        this.state = script.state;
         return;
       }
-      if (branch === null) this.drawn.length = 0;
-      branch = this.branchOf(last);
-      this.drawn.push(branch.what);
-      line = branch.next;
+      if (choice === null) drawn.length = 0;
+      choice = script.choice!;
+      drawn.push(this.branchOf(choice));
+      script = choice.scripts[drawn[drawn.length - 1]];
     }
-    this.learn(activity, branch);
+    this.learn(activity, choice);
   }
 
-  /** Has the handler tell its script, or the rest of it behind a branch, and keeps that if it leads from state to state. */
-  private learn(activity: int, branch: Line | null): void {
-    const { draft, state, states } = this;
-    draft.begin();
-    this.played = draft.head;
-    this.behind = branch ? this.drawn.length : 0;
+  /** Has the handler do the rest: all of it, or what follows the branch last drawn. */
+  private learn(activity: int, choice: Choice | null): void {
+    const { state, states, drawn } = this;
+    this.draft = null;
+    this.told.weights.length = 0;
+    this.choice = choice;
+    this.way = choice ? drawn[drawn.length - 1] : activity;
+    this.behind = choice ? drawn.length : 0;
     const reached = this.host.fire(activity, state ? state.number : UNKNOWN, this.earlier + this.events);
-    const end = draft.append(END);
-    this.playDraft();
-    this.state = null;
-    if (reached === UNKNOWN) return;
     while (states.length <= reached) states.push(new State(states.length, this.activities));
-    end.state = states[reached];
-    this.state = end.state;
-    if (branch) branch.next = draft.kept();
-    else if (state) state.keep(activity, draft.kept());
+    if (this.draft) this.finished().state = states[reached];
+    this.state = reached === UNKNOWN ? null : states[reached];
   }
 
-  private playDraft(): Line {
-    return this.play(this.played.next!);
+  /** One deed more of the draft. */
+  private written(): Deed {
+    const deed = new Deed();
+    if (this.last) this.last!.next = deed;
+    else this.draft!.deeds = deed;
+    this.last = deed;
+    return deed;
+  }
+
+  /** The draft, in its place. */
+  private finished(): Script {
+    const { choice } = this;
+    if (choice) choice.scripts[this.way] = this.draft;
+    else this.state!.keep(this.way, this.draft!);
+    return this.draft!;
   }
 
   private measured(): Worth {
@@ -209,37 +231,33 @@ export class Runner extends Timers {
     return worth;
   }
 
-  /** Does what lines say, up to a choice or the end, and gives that line. */
-  private play(first: Line): Line {
-    let line = first;
-    for (; line.verb < CHOOSE; line = line.next!) {
-      const { verb } = line;
-      if (verb >= MARK) {
-        if (verb === EXCHANGE) this.exchange(line.what, line.subject);
-        else this.paths!.heard(line.what, verb === MARK_RENUMBERED ? this.names[line.subject] : line.subject);
-      } else if (verb === SCALE) this.scaleTimer(line.timer, line.speed);
-      else if (verb === CANCEL) this.cancelTimer(line.timer);
-      else if (verb === START_IMMEDIATE) this.startImmediate(line.timer, line.speed);
-      else this.startTimed(line.timer, this.life(line), line.speed);
-    }
-    return line;
+  private perform(deed: Deed): void {
+    const { verb } = deed;
+    if (verb >= MARK) {
+      if (verb === EXCHANGE) this.exchange(deed.what, deed.subject);
+      else this.paths!.heard(deed.what, verb === MARK_RENUMBERED ? this.names[deed.subject] : deed.subject);
+    } else if (verb >= CANCEL) {
+      if (verb === SCALE) this.scaleTimer(deed.timer, deed.speed);
+      else this.cancelTimer(deed.timer);
+    } else if (verb === START_IMMEDIATE) this.startImmediate(deed.timer, deed.speed);
+    else this.startTimed(deed.timer, this.life(deed), deed.speed);
   }
 
   /** As `sample` of the law has it. */
-  private life(line: Line): number {
-    const { verb } = line;
-    if (verb === START_EXPONENTIAL) return this.streams.of(line.timer.id).exponential() * line.first;
-    let life = line.first;
-    if (verb === START_UNIFORM) life += line.second * this.streams.of(line.timer.id).uniform();
-    else if (verb === START_LOGNORMAL) life *= exp(this.streams.of(line.timer.id).normal() * line.second);
-    else if (verb !== START_DETERMINISTIC) life = this.sampled(line);
-    return this.ofAllAges ? this.aged(line.timer.id, life) : life;
+  private life(deed: Deed): number {
+    const { verb } = deed;
+    if (verb === START_EXPONENTIAL) return this.streams.of(deed.what).exponential() * deed.first;
+    let life = deed.first;
+    if (verb === START_UNIFORM) life += deed.second * this.streams.of(deed.what).uniform();
+    else if (verb === START_LOGNORMAL) life *= exp(this.streams.of(deed.what).normal() * deed.second);
+    else if (verb !== START_DETERMINISTIC) life = this.sampled(deed);
+    return this.ofAllAges ? this.aged(deed.what, life) : life;
   }
 
-  private sampled(line: Line): number {
-    const stream = this.streams.of(line.timer.id);
+  private sampled(deed: Deed): number {
+    const stream = this.streams.of(deed.what);
     stream.save(this.position, 0);
-    const life = this.host.sample(truncated(line.first));
+    const life = this.host.sample(truncated(deed.first));
     stream.load(this.position, 0);
     return life;
   }
@@ -249,14 +267,14 @@ export class Runner extends Timers {
   }
 
   /** As `branchAt` has it. */
-  private branchOf(choice: Line): Line {
-    const subject = choice.verb === CHOOSE_RENUMBERED ? this.names[choice.subject] : choice.subject;
-    let branch = choice.next!;
-    for (let rest = this.streams.of(choice.what + subject).uniform(); branch.other; branch = branch.other!) {
-      rest -= branch.first;
-      if (rest < 0) break;
+  private branchOf(choice: Choice): int {
+    const { weights, subject } = choice;
+    let rest = this.streams.of(choice.stream + (choice.isRenumbered ? this.names[subject] : subject)).uniform();
+    for (let branch = 0; branch < weights.length - 1; branch++) {
+      rest -= weights[branch];
+      if (rest < 0) return branch;
     }
-    return branch;
+    return weights.length - 1;
   }
 
   private exchange(one: int, other: int): void {

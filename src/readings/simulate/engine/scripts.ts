@@ -1,7 +1,38 @@
 import type { int } from "../../../kernel/portable.js";
 import { Timer } from "../timers.js";
-import { UNKNOWN } from "./terms.js";
 import type { Worth } from "./worth.js";
+
+const NO_TIMER = new Timer(-1);
+
+/** One thing that a handler declares: `Verb` says what. */
+export class Deed {
+  verb: int = 0;
+  next: Deed | null = null;
+  what: int = 0;
+  subject: int = 0;
+  timer: Timer = NO_TIMER;
+  speed: number = 0;
+  first: number = 0;
+  second: number = 0;
+}
+
+/** What a handler declares, up to the state that it leaves or else up to a choice. */
+export class Script {
+  deeds: Deed | null = null;
+  state: State | null = null;
+  choice: Choice | null = null;
+}
+
+/** Where a handler draws one of several branches. */
+export class Choice {
+  /** The first stream of its kind, and its subject, which may be renumbered. */
+  stream: int = 0;
+  subject: int = 0;
+  isRenumbered: boolean = false;
+  readonly weights: number[] = [];
+  /** What follows on each branch; null until that is met. */
+  readonly scripts: (Script | null)[] = [];
+}
 
 /** A world that has been met, by the number that the host gave it. */
 export class State {
@@ -9,22 +40,22 @@ export class State {
   worth: Worth | null = null;
   /** Most states are left by one activity nearly always: the first that was met stands here, close at hand. */
   private usual: int = -1;
-  private usualScript: Line | null = null;
+  private usualScript: Script | null = null;
   /** Those of the others, by activity; empty while there are none. */
-  private readonly scripts: (Line | null)[] = [];
+  private readonly scripts: (Script | null)[] = [];
 
   constructor(
     readonly number: int,
     private readonly activities: int,
   ) {}
 
-  /** The first line of what the handler of an activity does here; null until that is met. */
-  scriptOf(activity: int): Line | null {
+  /** What the handler of an activity does here; null until that is met. */
+  scriptOf(activity: int): Script | null {
     if (activity === this.usual) return this.usualScript;
     return this.scripts.length === 0 ? null : this.scripts[activity];
   }
 
-  keep(activity: int, script: Line): void {
+  keep(activity: int, script: Script): void {
     if (this.usual < 0) {
       this.usual = activity;
       this.usualScript = script;
@@ -32,61 +63,5 @@ export class State {
       this.scripts.length = this.activities;
       this.scripts[activity] = script;
     }
-  }
-}
-
-const NO_TIMER = new Timer(-1);
-const NO_STATE = new State(UNKNOWN, 0);
-
-/** One thing that a handler declares: `Verb` says what. */
-export class Line {
-  verb: int = 0;
-  next: Line | null = null;
-  what: int = 0;
-  subject: int = 0;
-  timer: Timer = NO_TIMER;
-  state: State = NO_STATE;
-  other: Line | null = null;
-  speed: number = 0;
-  first: number = 0;
-  second: number = 0;
-}
-
-/** A script that is being written. The lines of one that is not kept serve the next. */
-export class Draft {
-  /** Stands before the first line. */
-  readonly head: Line = new Line();
-  /** What the next line follows. */
-  last: Line = this.head;
-  private readonly lines: Line[] = [];
-  private count: int = 0;
-
-  begin(): void {
-    this.last = this.head;
-    this.count = 0;
-  }
-
-  /** One that follows nothing yet. */
-  line(verb: int): Line {
-    if (this.count === this.lines.length) this.lines.push(new Line());
-    const line = this.lines[this.count++];
-    line.verb = verb;
-    line.next = null;
-    line.other = null;
-    return line;
-  }
-
-  append(verb: int): Line {
-    const line = this.line(verb);
-    this.last.next = line;
-    this.last = line;
-    return line;
-  }
-
-  /** Gives its lines away. @returns the first. */
-  kept(): Line {
-    const { lines } = this;
-    for (let i = 0; i < this.count; i++) lines[i] = new Line();
-    return this.head.next!;
   }
 }

@@ -83,7 +83,7 @@ export class Sums {
   }
 
   /** Goes on until there have been more than so many activities, or the replication is over: true. */
-  follow(most: number): boolean {
+  follow(most: int): boolean {
     const { runner } = this;
     for (;;) {
       const isBeyond = runner.due >= this.end;

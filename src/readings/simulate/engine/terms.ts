@@ -5,9 +5,9 @@ export const UNKNOWN = -1;
 /** The state before a replication. Any activity in it stands for the beginning. */
 export const NEW = 0;
 
-/** What a line of a script says, and what it holds for that. */
+/** What a deed is, and what it holds for that. */
 export const Verb = {
-  /** `timer` starts at `speed`, and lasts no time. */
+  /** The activity `what` starts at `speed`, and lasts no time. */
   START_IMMEDIATE: 0,
   /** The same with a law, of which `first` is the mean; */
   START_EXPONENTIAL: 1,
@@ -26,11 +26,4 @@ export const Verb = {
   MARK_RENUMBERED: 9,
   /** The members `what` and `subject` have changed numbers. */
   EXCHANGE: 10,
-  /** The choice whose first stream is `what`, of `subject`. The next line is its first branch. */
-  CHOOSE: 11,
-  CHOOSE_RENUMBERED: 12,
-  /** The branch `what`, of the weight `first`. The next line is null until it has been met, and `other` is the next branch. */
-  BRANCH: 13,
-  /** `state` is reached. */
-  END: 14,
 } as const;

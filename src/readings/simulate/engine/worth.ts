@@ -31,7 +31,8 @@ export class Worth {
 
   isSameAs(other: Worth): boolean {
     if (this.count !== other.count) return false;
-    for (let i = 0; i < this.count; i++) if (this.places[i] !== other.places[i] || this.values[i] !== other.values[i]) return false;
+    for (let i = 0; i < this.count; i++)
+      if (this.places[i] !== other.places[i] || this.values[i] !== other.values[i]) return false;
     return true;
   }
 

@@ -100,7 +100,7 @@ export class Watch implements Bill, Accounts {
     this.open(from, end);
     engine.serve(handlers, this);
     calls.begin(sums, replication, from, mission !== undefined);
-    for (let most = pace(0, 0, end), events = 0; !calls.follow(sums, Math.min(most, events + STINT)); ) {
+    for (let most = pace(0, 0, end), events = 0; !calls.follow(sums, Math.floor(Math.min(most, events + STINT))); ) {
       events = calls.events(runner);
       if (events > most) most = pace(events, calls.now(runner), end);
     }
