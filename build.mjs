@@ -81,7 +81,7 @@ async function command() {
   await bundle.close();
   const texts = [
     ["compiled.js", readFileSync("dist/cli/compiled.js", "utf8")],
-    ...output.map(({ fileName, code }) => [fileName, code]),
+    ...output.map(({ fileName, code }) => [fileName, inAscii(code)]),
     ...output.filter(({ isEntry }) => isEntry).map(({ name, fileName }) => [`${name}.js`, loading(fileName)]),
   ];
   const files = new Map(texts.map(([name, text]) => [join("dist/bin", name), text]));
@@ -91,6 +91,12 @@ async function command() {
   // Should it fail, there is no cache, and the command starts more slowly.
   spawnSync(process.execPath, ["--input-type=module", "--eval", REHEARSAL], { stdio: "ignore" });
 }
+
+/** Such a text is read in a third of the time. What begins with `String.raw` would mean something else with escapes in it. */
+const inAscii = (code) =>
+  code.replaceAll(/String\.raw`[^`]*`|[^\0-\x7f]/g, (found) =>
+    found.length > 1 ? found : `\\u${found.charCodeAt(0).toString(16).padStart(4, "0")}`,
+  );
 
 const loading = (file) => `#!/usr/bin/env node
 import { join } from "node:path";

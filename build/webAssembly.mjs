@@ -6,7 +6,7 @@ import { pathToFileURL } from "node:url";
 
 const ENTRY = "src/readings/simulate/engine/entry.ts";
 const PORTABLE = "src/kernel/portable.ts";
-const OPTIONS = "--runtime stub --debug --noAssert --uncheckedBehavior always --memoryBase 1024 --initialMemory 256";
+const OPTIONS = "--runtime stub --debug --noAssert --uncheckedBehavior always --memoryBase 1024 --initialMemory 128";
 
 /**
  * Node does not inline WebAssembly, and a call costs it some twenty instructions. So every function is written into those that call it, but
@@ -14,7 +14,7 @@ const OPTIONS = "--runtime stub --debug --noAssert --uncheckedBehavior always --
  */
 const SELDOM = `
   __alloc __realloc *#push *#indexOf *withRoom* *maths/scaled Stream#*Outside KeyedStreams#reseed Agenda#grow Agenda#insertFront Bins#open bins/refuse bins/addToLeast
-  Timers#name Timers#leave Timers#endImmediate Runner#reset Runner#learn Runner#written Runner#measured Runner#sampled Runner#aged
+  Timers#name Timers#leave Timers#endImmediate Runner#reset Runner#learn Runner#measured Runner#sampled Runner#aged
   Sums#finish Sums#follow Sums#goesOn Sums#account Sums#chargeYears Paths*#violated Paths*#yearViolated Paths*#dataLost Paths*#heardSeldom`;
 
 const textOf = (file) => readFileSync(file, "utf8").replaceAll("\r", "");

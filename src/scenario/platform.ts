@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { remembered } from "../kernel/remembered.js";
-import { block, knowing } from "../notation/document/fields.js";
+import { block, knowing, whenMet } from "../notation/document/fields.js";
 import { nearest } from "../notation/document/nearest.js";
 import { type Finding, quote } from "../notation/document/problem.js";
 import { alsoCalled } from "../notation/document/synonyms.js";
@@ -40,11 +40,10 @@ function written(name: Platform) {
 }
 
 type Option = ReturnType<typeof written>;
-const options = (Object.keys(PLATFORMS) as Platform[]).map(written) as [Option, ...Option[]];
+const options = () => (Object.keys(PLATFORMS) as Platform[]).map(written) as [Option, ...Option[]];
 
 /** `platform:` of a scenario: the software that detects failures and takes over. */
-export const platform = z
-  .discriminatedUnion("name", options, { error: knowing(["name"]) })
+export const platform = whenMet(() => z.discriminatedUnion("name", options(), { error: knowing(["name"]) }))
   .describe("The cluster software: its own detection and takeover replace those of the failure modes it can tell.")
   .meta({ id: "platform" });
 

@@ -85,3 +85,9 @@ export const knowing =
 
 /** Does a key say by itself what a block is about? */
 export const isName = (key: string): boolean => key === "name" || key === "kind";
+
+/** A schema that is made when a document first needs it: all others are made at every start. */
+export function whenMet<Schema extends z.ZodType>(make: () => Schema): z.ZodLazy<Schema> {
+  let made: Schema | undefined;
+  return z.lazy(() => (made ??= make()));
+}

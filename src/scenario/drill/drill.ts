@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { block, count, duration } from "../../notation/document/fields.js";
+import { block, count, duration, whenMet } from "../../notation/document/fields.js";
 import type { Finding } from "../../notation/document/problem.js";
 import { alsoCalled } from "../../notation/document/synonyms.js";
 import type { Catalogue } from "../../notation/presets/presets.js";
@@ -16,7 +16,7 @@ import { struckBy, struckFindings, type WrittenFault } from "./membersStruck.js"
 const TRIALS = 1000;
 const MOST_TRIALS = 1_000_000;
 
-// What is the same on every platform is made once: schemas are made at every start.
+// What is the same on every platform is made once.
 const STRIKING = {
   faults: z
     .array(
@@ -67,14 +67,12 @@ function drillOf(platform: Platform) {
 }
 
 type Option = ReturnType<typeof drillOf>;
-const options = (Object.keys(PLATFORMS) as Platform[]).map(drillOf) as [Option, ...Option[]];
+const options = () => (Object.keys(PLATFORMS) as Platform[]).map(drillOf) as [Option, ...Option[]];
 
 /** `drill:` of a scenario; each platform has faults and settings of its own. */
-export const drill = z
-  .discriminatedUnion("platform", options)
-  .describe(
-    "A fault strikes a platform: hasim drill tells how long until it is detected and until the service is back.",
-  );
+export const drill = whenMet(() => z.discriminatedUnion("platform", options())).describe(
+  "A fault strikes a platform: hasim drill tells how long until it is detected and until the service is back.",
+);
 
 /** What a written scenario says that concerns its drill. */
 interface Asked {

@@ -37,10 +37,10 @@ export function priceListName(given: GivenPrices): string | undefined {
 /** The currency everything in a scenario must be in: the one the list is exchanged into, else its own. */
 export function currencyOfList(catalogue: Catalogue, given: GivenPrices): string {
   const into = typeof given === "object" ? currencyOf(given[EXCHANGE]) : undefined;
-  const prefix = `prices.${priceListName(given) ?? ""}.`;
   if (into !== undefined) return into;
-  for (const { id, value } of catalogue.presets.values()) {
-    const currency = id.startsWith(prefix) ? currencyOf(priceValue(value)) : undefined;
+  const list = `prices.${priceListName(given) ?? ""}`;
+  for (const item of namesUnder(catalogue, list)) {
+    const currency = currencyOf(priceValue(catalogue.presets.get(`${list}.${item}`)?.value));
     if (currency !== undefined) return currency;
   }
   return "USD";

@@ -5,19 +5,12 @@ import { type Bill, Paths } from "../observers/paths.js";
 import { type Host, Runner } from "./runner.js";
 import { type Accounts, Sums } from "./sums.js";
 
-export function newRunner(
-  host: Host,
-  activities: int,
-  streams: int,
-  firstCause: int,
-  worths: int,
-  members: int,
-): Runner {
-  return new Runner(host, activities, streams, firstCause, worths, members);
+export function newRunner(host: Host, activities: int, streams: int, levels: int, causes: int, members: int): Runner {
+  return new Runner(host, activities, streams, levels, causes, members);
 }
 
 export function keep(runner: Runner): void {
-  runner.keep();
+  runner.draft.keep();
 }
 
 export function declared(
@@ -115,7 +108,7 @@ export function position(runner: Runner): Int32Array {
 }
 
 export function levels(runner: Runner): Float64Array {
-  return runner.levels;
+  return runner.worths.levels;
 }
 
 export function row(sums: Sums): Float64Array {

@@ -14,6 +14,9 @@ import { NEW, UNKNOWN, Verb } from "./terms.js";
 const { START_IMMEDIATE, START_EXPONENTIAL, START_DETERMINISTIC, START_UNIFORM, START_LOGNORMAL, START_OTHER } = Verb;
 const { CANCEL, SCALE, MARK, MARK_RENUMBERED, EXCHANGE } = Verb;
 
+/** Bytes that they take in a script, about. */
+const [DEED, CHOICE, WEIGHT] = [64, 300, 16];
+
 const stream = new Stream();
 
 /** A model and its world, as a runner calls on them: runs handlers, and tells it what they declare. */
@@ -34,9 +37,9 @@ export class Handlers implements Host, Declare {
   /** Laws that the engine cannot draw from: those of scripts that are kept, and behind them the one last met. */
   private readonly laws: Law[] = [];
   private readonly numbers = new Map<Law, number>();
-  /** The group whose members are renumbered, and the marks that name one, a bit for each. */
+  /** The group whose members are renumbered, and the marks that name one. */
   private readonly group: number;
-  private readonly marks: number;
+  private readonly marks: readonly number[];
 
   constructor(
     readonly model: Model,
@@ -50,7 +53,7 @@ export class Handlers implements Host, Declare {
     this.world = model.newWorld();
     this.newCells = this.world.cells.slice();
     this.group = renumbering?.group ?? -1;
-    this.marks = renumbering?.marks.reduce((bits, mark) => bits | (1 << mark), 0) ?? 0;
+    this.marks = renumbering?.marks ?? [];
     const { activities, streams } = this.numbering;
     const members = layout.groups[this.group]?.size ?? 0;
     this.memo = new Memo(this.world.cells, activities);
@@ -59,7 +62,7 @@ export class Handlers implements Host, Declare {
       activities,
       streams.hashes.length / 2,
       levels.length,
-      levels.length + causes.length,
+      causes.length,
       members,
     );
     engine.ints(calls.master(this.runner))().set(master.subarray(0, 4));
@@ -106,68 +109,51 @@ export class Handlers implements Host, Declare {
   }
 
   start(activity: number, subject: number, law: Law, speed = 1): void {
-    const { calls, runner } = this;
     const id = this.numbering.firstOf[activity]! + subject;
     switch (law.kind) {
-      case "exponential":
-        return calls.declared(runner, START_EXPONENTIAL, id, 0, speed, law.mean, 0);
-      case "lognormal":
-        return calls.declared(
-          runner,
-          START_LOGNORMAL,
-          id,
-          0,
-          speed,
-          (law as Lognormal).median,
-          (law as Lognormal).sigma,
-        );
-      case "uniform": {
-        const { from, to } = law as Uniform;
-        return calls.declared(runner, START_UNIFORM, id, 0, speed, from, to - from);
-      }
-      case "deterministic":
-        return calls.declared(runner, START_DETERMINISTIC, id, 0, speed, law.mean, 0);
       case "immediate":
-        return calls.declared(runner, START_IMMEDIATE, id, 0, speed, 0, 0);
+        return this.tell(START_IMMEDIATE, id, 0, speed);
+      case "exponential":
+        return this.tell(START_EXPONENTIAL, id, 0, speed, law.mean);
+      case "deterministic":
+        return this.tell(START_DETERMINISTIC, id, 0, speed, law.mean);
+      case "uniform":
+        return this.tell(START_UNIFORM, id, 0, speed, (law as Uniform).from, (law as Uniform).to);
+      case "lognormal":
+        return this.tell(START_LOGNORMAL, id, 0, speed, (law as Lognormal).median, (law as Lognormal).sigma);
       default:
-        return calls.declared(runner, START_OTHER, id, 0, speed, this.numberOf(law), 0);
+        return this.tell(START_OTHER, id, 0, speed, this.numberOf(law));
     }
   }
 
   cancel(activity: number, subject: number): void {
-    this.calls.declared(this.runner, CANCEL, this.numbering.firstOf[activity]! + subject, 0, 0, 0, 0);
+    this.tell(CANCEL, this.numbering.firstOf[activity]! + subject, 0);
   }
 
   scale(activity: number, subject: number, speed: number): void {
-    this.calls.declared(this.runner, SCALE, this.numbering.firstOf[activity]! + subject, 0, speed, 0, 0);
+    this.tell(SCALE, this.numbering.firstOf[activity]! + subject, 0, speed);
   }
 
   choose(choice: number, subject: number, weights: readonly number[]): number {
     const { calls, runner } = this;
     if (weights[0]! >= 1) return 0;
+    if (this.isKept) this.memo.take(CHOICE + weights.length * WEIGHT);
     for (let i = 0; i < weights.length; i++) calls.weigh(runner, weights[i]!);
-    return calls.choose(
-      runner,
-      this.numbering.firstChoice[choice]!,
-      subject,
-      this.model.choices[choice]!.group === this.group,
-    );
+    const isRenumbered = this.model.choices[choice]!.group === this.group;
+    return calls.choose(runner, this.numbering.firstChoice[choice]!, subject, isRenumbered);
   }
 
   mark(mark: number, subject: number): void {
-    this.calls.declared(
-      this.runner,
-      mark < 32 && (this.marks >> mark) & 1 ? MARK_RENUMBERED : MARK,
-      mark,
-      subject,
-      0,
-      0,
-      0,
-    );
+    this.tell(this.marks.includes(mark) ? MARK_RENUMBERED : MARK, mark, subject);
   }
 
   exchanged(one: number, other: number): void {
-    this.calls.declared(this.runner, EXCHANGE, one, other, 0, 0, 0);
+    this.tell(EXCHANGE, one, other);
+  }
+
+  private tell(verb: number, what: number, subject: number, speed = 0, first = 0, second = 0): void {
+    if (this.isKept) this.memo.take(DEED);
+    this.calls.declared(this.runner, verb, what, subject, speed, first, second);
   }
 
   private load(state: number): void {

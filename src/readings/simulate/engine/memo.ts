@@ -1,10 +1,8 @@
 import { Words } from "../../../kernel/words.js";
 import { NEW } from "./terms.js";
 
-/** Integers that states and their scripts may take: 16 MB. */
-const ROOM = 1 << 22;
-/** Of a script, about. */
-const SCRIPT = 64;
+/** Bytes that states and their scripts may take. */
+const ROOM = 16 << 20;
 /** A world of which fewer fit has too many states. */
 const FEWEST_STATES = 2000;
 /**
@@ -15,11 +13,14 @@ const MISSES = { atFirst: 200, simulated: 0.003, recalled: 0.15, early: { each: 
 /** One that has stopped goes on once so many are allowed again: a single one would teach it nothing. */
 const RESUME = 200;
 
+/** The number of the first state that is met. */
+const FIRST = NEW + 1;
+
 /** Numbers the states of a world, for as long as they come again often enough. */
 export class Memo {
   private readonly states = new Words();
-  private readonly first = NEW + 1;
-  /** Integers that are left. */
+  /** Bytes that a state takes at most, and that are left. */
+  private readonly each: number;
   private room: number;
   private fired = 0;
   private misses = 0;
@@ -27,9 +28,10 @@ export class Memo {
 
   constructor(
     private readonly cells: Int32Array,
-    private readonly activities: number,
+    activities: number,
   ) {
-    this.room = ROOM / (cells.length + activities) < FEWEST_STATES ? 0 : ROOM;
+    this.each = 4 * (cells.length + activities);
+    this.room = ROOM / this.each < FEWEST_STATES ? 0 : ROOM;
   }
 
   /** A handler is about to run. Is it worth looking up the state that it leaves? @param events so far, recalled ones too. */
@@ -48,12 +50,17 @@ export class Memo {
     const { count } = states;
     const state = states.numberOf(cells, 0, cells.length);
     this.misses++;
-    this.room -= SCRIPT + (state === count ? cells.length + this.activities : 0);
-    return this.first + state;
+    if (state === count) this.take(this.each);
+    return FIRST + state;
+  }
+
+  /** So many bytes more are kept. */
+  take(bytes: number): void {
+    this.room -= bytes;
   }
 
   /** Puts a state into the cells. */
   load(state: number): void {
-    this.states.write(state - this.first, this.cells);
+    this.states.write(state - FIRST, this.cells);
   }
 }

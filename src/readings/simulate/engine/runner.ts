@@ -4,14 +4,15 @@ import { exp } from "../../../kernel/maths.js";
 import { type int, truncated } from "../../../kernel/portable.js";
 import type { Paths } from "../observers/paths.js";
 import { Timer, Timers } from "../timers.js";
-import { Choice, Deed, Script, State } from "./scripts.js";
+import { Draft } from "./draft.js";
+import { type Choice, type Deed, State } from "./scripts.js";
 import { NEW, UNKNOWN, Verb } from "./terms.js";
-import { Worth } from "./worth.js";
+import { type Worth, Worths } from "./worth.js";
 
 const { START_IMMEDIATE, START_EXPONENTIAL, START_DETERMINISTIC, START_UNIFORM, START_LOGNORMAL } = Verb;
 const { CANCEL, SCALE, MARK, MARK_RENUMBERED, EXCHANGE } = Verb;
 
-const MOST_SHARED = 64;
+/** In the state `NEW` it stands for the beginning. */
 const BEGINNING = new Timer(0);
 
 /** What only JavaScript can do: all that needs the model. States are numbered by it, from `NEW` on. */
@@ -21,7 +22,7 @@ export interface Host {
    * @param events so far, in all replications. @returns the state that it leaves; `UNKNOWN` where that is not to be remembered.
    */
   fire(activity: int, state: int, events: number): int;
-  /** Writes `levels` of the runner: those of the model, and while it is down the causes of a second. */
+  /** Writes `levels` of `Worths`: those of the model, and while it is down the causes of a second. */
   measure(state: int): void;
   /** Draws from a law, with a stream that stands at `position` of the runner and leaves it there. */
   sample(law: int): number;
@@ -35,7 +36,8 @@ export interface Host {
  */
 export class Runner extends Timers {
   readonly streams: KeyedStreams;
-  readonly levels: Float64Array;
+  readonly worths: Worths;
+  readonly draft: Draft = new Draft();
   readonly position: Int32Array = new Int32Array(4);
 
   private paths: Paths<Bins> | null = null;
@@ -49,36 +51,24 @@ export class Runner extends Timers {
   private readonly states: State[] = [];
   /** Null while it is `UNKNOWN`. */
   private state: State | null = null;
-  private readonly measuring: Worth;
-  private readonly shared: Worth[] = [];
 
-  /** What is being told by the present handler. */
-  private readonly deed: Deed = new Deed();
-  private told: Choice = new Choice();
-  /** Its script since the last choice, and the last deed of that; null where it is not kept. */
-  private draft: Script | null = null;
-  private last: Deed | null = null;
-  /** What that script follows: an activity in the present state, or else a branch of a choice. */
-  private choice: Choice | null = null;
-  private way: int = 0;
   /** The branches that the present activity has drawn, and how many of them its handler has not come to yet: so far its script is known. */
   private readonly drawn: int[] = [];
   private behind: int = 0;
 
-  /** @param firstCause the levels before the causes; `worths` is of both. @param members that are renumbered. */
+  /** All are numbers of things of the model; `members` are those that are renumbered. */
   constructor(
     private readonly host: Host,
     private readonly activities: int,
     streams: int,
-    private readonly firstCause: int,
-    worths: int,
+    levels: int,
+    causes: int,
     members: int,
   ) {
     super(activities);
     this.streams = new KeyedStreams(new Int32Array(4), new Int32Array(2 * streams));
-    this.levels = new Float64Array(worths);
+    this.worths = new Worths(levels, causes);
     this.names = new Int32Array(members);
-    this.measuring = new Worth(worths);
     this.states.push(new State(NEW, 1));
   }
 
@@ -114,16 +104,10 @@ export class Runner extends Timers {
     return this.measured();
   }
 
-  /** For the host: what the present handler declares is to be kept. */
-  keep(): void {
-    this.draft = new Script();
-    this.last = null;
-  }
-
   /** For the host: a handler declares something. */
   declared(verb: int, what: int, subject: int, speed: number, first: number, second: number): void {
     if (this.behind > 0) return;
-    const told = this.draft ? this.written() : this.deed;
+    const told = this.draft.deed();
     told.verb = verb;
     told.what = what;
     told.subject = subject;
@@ -136,25 +120,19 @@ export class Runner extends Timers {
 
   /** For the host: the next branch of a choice. */
   weigh(weight: number): void {
-    if (this.behind === 0) this.told.weights.push(weight);
+    if (this.behind === 0) this.draft.choice.weights.push(weight);
   }
 
   /** For the host: a handler chooses one of these branches. */
   choose(stream: int, subject: int, isRenumbered: boolean): int {
-    const { drawn, told } = this;
+    const { drawn, draft } = this;
+    const { choice } = draft;
     if (this.behind > 0) return drawn[drawn.length - this.behind--];
-    told.stream = stream;
-    told.subject = subject;
-    told.isRenumbered = isRenumbered;
-    const branch = this.branchOf(told);
-    if (this.draft) {
-      told.scripts.length = told.weights.length;
-      this.finished().choice = told;
-      this.keep();
-      this.choice = told;
-      this.way = branch;
-      this.told = new Choice();
-    } else told.weights.length = 0;
+    choice.stream = stream;
+    choice.subject = subject;
+    choice.isRenumbered = isRenumbered;
+    const branch = this.branchOf(choice);
+    draft.chosen(branch);
     return branch;
   }
 
@@ -184,51 +162,22 @@ export class Runner extends Timers {
   /** Has the handler do the rest: all of it, or what follows the branch last drawn. */
   private learn(activity: int, choice: Choice | null): void {
     const { state, states, drawn } = this;
-    this.draft = null;
-    this.told.weights.length = 0;
-    this.choice = choice;
-    this.way = choice ? drawn[drawn.length - 1] : activity;
+    this.draft.begin(state, choice, choice ? drawn[drawn.length - 1] : activity);
     this.behind = choice ? drawn.length : 0;
     const reached = this.host.fire(activity, state ? state.number : UNKNOWN, this.earlier + this.events);
+    this.state = null;
+    if (reached === UNKNOWN) return;
     while (states.length <= reached) states.push(new State(states.length, this.activities));
-    if (this.draft) this.finished().state = states[reached];
-    this.state = reached === UNKNOWN ? null : states[reached];
-  }
-
-  /** One deed more of the draft. */
-  private written(): Deed {
-    const deed = new Deed();
-    if (this.last) this.last!.next = deed;
-    else this.draft!.deeds = deed;
-    this.last = deed;
-    return deed;
-  }
-
-  /** The draft, in its place. */
-  private finished(): Script {
-    const { choice } = this;
-    if (choice) choice.scripts[this.way] = this.draft;
-    else this.state!.keep(this.way, this.draft!);
-    return this.draft!;
+    this.state = states[reached];
+    this.draft.end(states[reached]);
   }
 
   private measured(): Worth {
-    const { state, levels, measuring } = this;
+    const { state } = this;
     this.host.measure(state ? state.number : UNKNOWN);
-    measuring.read(levels, this.firstCause);
-    if (!state) return measuring;
-    state.worth = this.keptWorth();
-    return measuring;
-  }
-
-  /** One like that just measured. Many states share a few, which then stay in the cache of the processor. */
-  private keptWorth(): Worth {
-    const { measuring, shared } = this;
-    for (let i = 0; i < shared.length; i++) if (shared[i].isSameAs(measuring)) return shared[i];
-    const worth = new Worth(measuring.count);
-    worth.read(this.levels, this.firstCause);
-    if (shared.length < MOST_SHARED) shared.push(worth);
-    return worth;
+    if (!state) return this.worths.measured();
+    state.worth = this.worths.kept();
+    return state.worth!;
   }
 
   private perform(deed: Deed): void {
@@ -248,7 +197,7 @@ export class Runner extends Timers {
     const { verb } = deed;
     if (verb === START_EXPONENTIAL) return this.streams.of(deed.what).exponential() * deed.first;
     let life = deed.first;
-    if (verb === START_UNIFORM) life += deed.second * this.streams.of(deed.what).uniform();
+    if (verb === START_UNIFORM) life += (deed.second - life) * this.streams.of(deed.what).uniform();
     else if (verb === START_LOGNORMAL) life *= exp(this.streams.of(deed.what).normal() * deed.second);
     else if (verb !== START_DETERMINISTIC) life = this.sampled(deed);
     return this.ofAllAges ? this.aged(deed.what, life) : life;

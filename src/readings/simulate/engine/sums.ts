@@ -25,7 +25,7 @@ const FOLLOW_LIMIT = 1_000_000;
 
 /** Those who keep account of what is no average of a level. */
 export interface Accounts {
-  /** From one time to another the world is worth `levels` of the runner. */
+  /** From one time to another the world is worth `levels` of `Worths`. */
   pass(from: number, to: number): void;
   /** Does something go on that counts? */
   areOpen(): boolean;
@@ -122,8 +122,8 @@ export class Sums {
   }
 
   private account(worth: Worth): void {
-    const { levels, now, due } = this.runner;
-    worth.write(levels);
+    const { worths, now, due } = this.runner;
+    worth.write(worths.levels);
     this.accounts!.pass(now, due);
   }
 

@@ -13,7 +13,7 @@ export const Verb = {
   START_EXPONENTIAL: 1,
   /** the value; */
   START_DETERMINISTIC: 2,
-  /** the least, and `second` the width; */
+  /** the least, and `second` the greatest; */
   START_UNIFORM: 3,
   /** the median, and `second` sigma; */
   START_LOGNORMAL: 4,

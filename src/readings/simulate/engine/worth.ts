@@ -41,3 +41,39 @@ export class Worth {
     for (let i = 0; i < this.count; i++) levels[this.places[i]] = this.values[i];
   }
 }
+
+const MOST_SHARED = 64;
+
+/** Makes worths of what the host has measured. */
+export class Worths {
+  /** The levels, then the causes. */
+  readonly levels: Float64Array;
+  private readonly newest: Worth;
+  /** Many states share a few, which then stay in the cache of the processor. */
+  private readonly shared: Worth[] = [];
+
+  constructor(
+    private readonly firstCause: int,
+    causes: int,
+  ) {
+    this.levels = new Float64Array(firstCause + causes);
+    this.newest = new Worth(firstCause + causes);
+  }
+
+  /** That of the levels as they are, until the next call. */
+  measured(): Worth {
+    this.newest.read(this.levels, this.firstCause);
+    return this.newest;
+  }
+
+  /** The same for good. */
+  kept(): Worth {
+    const { shared } = this;
+    const measured = this.measured();
+    for (let i = 0; i < shared.length; i++) if (shared[i].isSameAs(measured)) return shared[i];
+    const worth = new Worth(measured.count);
+    worth.read(this.levels, this.firstCause);
+    if (shared.length < MOST_SHARED) shared.push(worth);
+    return worth;
+  }
+}
