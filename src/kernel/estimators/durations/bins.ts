@@ -17,9 +17,6 @@ export function isSame(a: number, b: number): boolean {
   return Math.fround(a) === Math.fround(b);
 }
 
-/** What is more than so many times another is not the same. */
-const NEARLY = 1.000001;
-
 function addToLeast(octave: Float64Array, bin: int, min: number, atLeast: number): void {
   const least = octave[bin + LEAST];
   if (isSame(min, least)) octave[bin + AT_LEAST] += atLeast;
@@ -51,7 +48,7 @@ export class Bins {
     octave[bin] = before + count;
     if (max > octave[bin + GREATEST]) octave[bin + GREATEST] = max;
     if (before === 0) octave[bin + LEAST] = min;
-    if (min <= octave[bin + LEAST] * NEARLY) addToLeast(octave, bin, min, atLeast);
+    if (Math.fround(min) <= Math.fround(octave[bin + LEAST])) addToLeast(octave, bin, min, atLeast);
   }
 
   /** Writes the occupied bins of an octave into a list, from `at` on. @returns where they end. */
