@@ -9,7 +9,7 @@ import { masterKey } from "../../../src/kernel/streams.js";
 import { engineFor, scripted } from "../../../src/readings/simulate/engine/engine.js";
 import { Handlers } from "../../../src/readings/simulate/engine/handlers.js";
 import { UNKNOWN } from "../../../src/readings/simulate/engine/terms.js";
-import { Column, type Observation } from "../../../src/readings/simulate/observers/observation.js";
+import { Column, type Observation, YEAR } from "../../../src/readings/simulate/observers/observation.js";
 import { Watch } from "../../../src/readings/simulate/observers/watch.js";
 import { Simulation } from "../../../src/readings/simulate/simulation.js";
 import { accountedFor } from "../../../src/study/answer.js";
@@ -92,12 +92,13 @@ describe("the engine", () => {
     },
   );
 
-  it("goes on where its memory has grown", () => {
+  it.each([10, 0.5])("goes on where its memory has grown: %s years", (years) => {
     const [model, what] = asked("what-a-minute-costs-a-shop.yaml");
     const engine = engineFor(0);
-    const [one, other] = [engine, scripted].map((each) => new Watch(new Handlers(model, MASTER, each), what()));
+    const watched = { ...what(), horizon: years * YEAR };
+    const [one, other] = [engine, scripted].map((each) => new Watch(new Handlers(model, MASTER, each), watched));
     holdAlike(one, other, 1000);
-    new Watch(new Handlers(model, MASTER, engine), { ...what(), charges: undefined, horizon: 3e13 });
+    new Watch(new Handlers(model, MASTER, engine), { ...watched, charges: undefined, horizon: 1e6 * YEAR });
     expect(holdAlike(one, other, 5000)).toBeGreaterThan(0);
     expect(engineFor(0)).not.toBe(engine);
   });

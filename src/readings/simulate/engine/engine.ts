@@ -83,12 +83,13 @@ class Compiled implements Engine {
   }
 
   private shared<View extends Int32Array | Float64Array>(
-    Kind: new (buffer: ArrayBuffer, at: number, length: number) => View,
+    Kind: new (buffer: ArrayBuffer, at?: number, length?: number) => View,
     address: number,
   ): Shared<View> {
     const { memory } = this.calls;
     const length = this.lengthAt(address);
-    let view = new Kind(memory.buffer, address, length);
+    // A view of memory that has moved is empty, which one that was always so cannot tell.
+    let view = new Kind(new ArrayBuffer(0));
     return () => {
       if (view.length !== length) view = new Kind(memory.buffer, address, length);
       return view;

@@ -21,12 +21,16 @@ export class Worth {
   read(levels: Float64Array, firstCause: int): void {
     this.down = levels[DOWN] > 0 ? 1 : 0;
     this.share = levels[SERVICE_DOWN];
-    this.count = 0;
-    for (let place = 0; place < (this.down === 1 ? levels.length : firstCause); place++) {
-      if (levels[place] === 0) continue;
-      this.places[this.count] = place;
-      this.values[this.count++] = levels[place];
+    const { places, values } = this;
+    const end = this.down === 1 ? levels.length : firstCause;
+    let count = 0;
+    for (let place = 0; place < end; place++) {
+      const value = levels[place];
+      if (value === 0) continue;
+      places[count] = place;
+      values[count++] = value;
     }
+    this.count = count;
   }
 
   isSameAs(other: Worth): boolean {
