@@ -58,6 +58,9 @@ async function modules() {
     if (module !== join(ENGINE)) put(module, code);
   }
   put(ENGINE, await engineModule(ENGINE));
+  // Its lists and their memory are those of AssemblyScript.
+  const notices = ["NOTICE", "LICENSE"].map((name) => readFileSync(join("node_modules/assemblyscript", name), "utf8"));
+  put(join(dirname(ENGINE), "LICENSES.txt"), notices.join("\n"));
   // What has no source any more is taken away, so that nothing goes on importing it.
   for (const file of filesIn("dist").filter((file) => /\.[jt]s$/.test(file) && !file.startsWith(join("dist/bin/")))) {
     const source = file.replace(/^dist/, "src").replace(/(\.d)?\.[jt]s$/, ".ts");

@@ -1,8 +1,8 @@
-// All cores against one thread: `npm run bench:cores`; words behind it pick cases. Each pair must print the same bytes.
+// All cores against one, and against one thread: `npm run bench:cores`; words behind it pick cases. All must print the same bytes.
 import { spawnSync } from "node:child_process";
 import { availableParallelism } from "node:os";
 
-const PAIRS = Number(process.env.PAIRS ?? 3);
+const ROUNDS = Number(process.env.ROUNDS ?? 3);
 
 const CASES = {
   short: "run --arch n+1 --nodes 6",
@@ -21,10 +21,27 @@ const CASES = {
   race: "plan scenarios/bench/six-data-centres.yaml",
 };
 
-function timed(words, workers) {
+/** What stands before the command, and its workers. One thread is not one core: Node compiles and collects on the others. */
+const SIDES = [
+  [["taskset", "--cpu-list", "0"], "1"],
+  [[], "1"],
+  [[], "auto"],
+];
+const canPin = spawnSync("taskset", ["--cpu-list", "0", "true"]).status === 0;
+
+function timed(words, [before, workers]) {
+  if (before.length > 0 && !canPin) return { seconds: Number.NaN };
+  const [program, ...given] = [
+    ...before,
+    process.execPath,
+    "bin/hasim.js",
+    ...words.split(" "),
+    "--json",
+    "--workers",
+    workers,
+  ];
   const start = performance.now();
-  const given = ["bin/hasim.js", ...words.split(" "), "--json", "--workers", workers];
-  const { status, stdout, stderr } = spawnSync(process.execPath, given, { encoding: "utf8", maxBuffer: 1 << 28 });
+  const { status, stdout, stderr } = spawnSync(program, given, { encoding: "utf8", maxBuffer: 1 << 28 });
   if (status !== 0 && status !== 1) throw new Error(stderr);
   return { seconds: (performance.now() - start) / 1000, stdout };
 }
@@ -32,15 +49,22 @@ function timed(words, workers) {
 const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];
 
 const picked = process.argv.slice(2);
-console.log(`| \`hasim\` | one thread | ${availableParallelism()} cores | times as fast |\n|---|---|---|---|`);
+console.log(
+  `| \`hasim\` | one core | one thread | ${availableParallelism()} cores | times one core | times one thread |`,
+);
+console.log("|---|---|---|---|---|---|");
 for (const [name, words] of Object.entries(CASES)) {
   if (picked.length > 0 && !picked.includes(name)) continue;
-  const pairs = Array.from({ length: PAIRS }, (_, pair) => {
-    const inTurn = (two) => (pair % 2 === 0 ? two : two.toReversed());
-    const [one, all] = inTurn(inTurn(["1", "auto"]).map((workers) => timed(words, workers)));
-    if (one.stdout !== all.stdout) throw new Error(`${words}: the answers differ`);
-    return [one.seconds, all.seconds, one.seconds / all.seconds];
+  const rounds = Array.from({ length: ROUNDS }, (_, round) => {
+    const inTurn = (sides) => (round % 2 === 0 ? sides : sides.toReversed());
+    const runs = inTurn(inTurn(SIDES).map((side) => timed(words, side)));
+    if (new Set(runs.flatMap(({ stdout }) => stdout ?? [])).size > 1) throw new Error(`${words}: the answers differ`);
+    const [core, thread, all] = runs.map(({ seconds }) => seconds);
+    return [core, thread, all, core / all, thread / all];
   });
-  const [one, all, ratio] = [0, 1, 2].map((i) => median(pairs.map((pair) => pair[i])));
-  console.log(`| \`${words}\` | ${one.toFixed(1)} s | ${all.toFixed(1)} s | ${ratio.toFixed(2)} |`);
+  const cells = rounds[0].map((_, i) => median(rounds.map((round) => round[i])));
+  const told = cells.map((cell, i) =>
+    Number.isNaN(cell) ? "no taskset" : i < SIDES.length ? `${cell.toFixed(1)} s` : cell.toFixed(2),
+  );
+  console.log(`| \`${words}\` | ${told.join(" | ")} |`);
 }

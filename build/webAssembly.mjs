@@ -10,18 +10,21 @@ const OPTIONS = "--runtime stub --debug --noAssert --uncheckedBehavior always --
 
 /**
  * Node does not inline WebAssembly, and a call costs it some twenty instructions. So every function is written into those that call it, but
- * for these, which are seldom called and would only be in the way of the others.
+ * for these, named by the ends of their names, which are seldom called and would only be in the way of the others.
  */
 const SELDOM = `
-  __alloc __realloc *#push *#indexOf *withRoom* *maths/scaled Stream#*Outside KeyedStreams#reseed Agenda#grow Agenda#insertFront Bins#open bins/refuse bins/addToLeast
-  Timers#name Timers#leave Timers#endImmediate Runner#reset Runner#learn Runner#measured Runner#sampled Runner#aged
-  Sums#finish Sums#follow Sums#goesOn Sums#account Sums#chargeYears Paths*#violated Paths*#yearViolated Paths*#dataLost Paths*#heardSeldom`;
+  __alloc __realloc #push #indexOf withRoom* maths/scaled Stream#*Outside KeyedStreams#reseed Agenda#grow Agenda#insertFront
+  Bins#open bins/refuse bins/addToLeast Timers#name Timers#leave Timers#endImmediate
+  Runner#reset Runner#learn Runner#measured Runner#sampled Runner#aged Sums#finish Sums#follow Sums#goesOn Sums#account Sums#chargeYears
+  Paths*#violated Paths*#yearViolated Paths*#dataLost Paths*#heardSeldom`;
 
 const textOf = (file) => readFileSync(file, "utf8").replaceAll("\r", "");
 
+const portableFrom = (file) => `./${posix.relative(posix.dirname(file), PORTABLE).replace(/\.ts$/, "")}`;
+
 /** What AssemblyScript does not know of TypeScript, in words that it does. Lines keep their numbers. */
 const translated = (text) =>
-  `import { Float64Array, Int32Array } from "/src/kernel/portable"; ${text}`
+  text
     .replaceAll(
       /import (?:type )?(\{[^}]*\} from "[^"]*)\.js"/g,
       (_, what) => `import ${what.replaceAll("type ", "")}"`,
@@ -33,7 +36,7 @@ const translated = (text) =>
     .replaceAll("export class ", "@unmanaged $&")
     .replaceAll("export interface ", "@unmanaged export declare class ")
     .replaceAll(/new (Int32|Float64)Array\(/g, (_, kind) => `new Numbers<${kind === "Int32" ? "i32" : "f64"}>(`)
-    .replace("import { ", "import { Numbers, ");
+    .replace(/import \{(?=[^}]*\} from "[^"]*\/portable")/, "$& Numbers, Float64Array, Int32Array,");
 
 /** Of a module that is not portable: its numbers, tables of numbers and typed arrays, as they are once it has run. */
 async function constantsOf(file) {
@@ -51,7 +54,7 @@ async function constantsOf(file) {
     if (value?.constructor !== Object) return "";
     return `export namespace ${name} { ${Object.entries(value).map(constant).join(" ")} }`;
   };
-  return `import { Numbers } from "/src/kernel/portable";\n${Object.entries(exported).map(constant).join("\n")}`;
+  return [`import { Numbers } from "${portableFrom(file)}";`, ...Object.entries(exported).map(constant)].join("\n");
 }
 
 /** The sources of a module and of all that it imports, by file. */
@@ -61,14 +64,7 @@ async function gathered(file, sources = new Map([[PORTABLE, textOf("build/portab
   const imports = [...text.matchAll(/from "(\.[^"]*)\.js"/g)].map(([, path]) => posix.join(file, "..", `${path}.ts`));
   const isPortable = imports.includes(PORTABLE);
   const source = isPortable ? translated(text) : await constantsOf(file);
-  const root = posix.relative(posix.dirname(file), "src");
-  sources.set(
-    file,
-    `${source}${file === ENTRY ? 'export { used } from "/src/kernel/portable";' : ""}`.replaceAll(
-      '"/src/',
-      `"${root}/`,
-    ),
-  );
+  sources.set(file, file === ENTRY ? `${source}export { used } from "${portableFrom(file)}";` : source);
   for (const other of isPortable ? imports : []) await gathered(other, sources);
   return sources;
 }

@@ -52,6 +52,16 @@ describe("what follows the strikes of sites", () => {
     expect(Math.abs(mean(down) - cycle * (3 * q * q * (1 - q) + q ** 3))).toBeLessThan(3.5 * error);
   });
 
+  it("is the same for a copy, whichever were followed before", () => {
+    const question = inZones(["a", "b"], "1000h", "architecture: active-passive");
+    const model = modelOf(question);
+    const strikes = model.sharedClocks.map(({ activity, subject }) => ({ activity, subject, life: 4000 * HOUR }));
+    const span = { forget: forgottenAfter(question), outage: 10 * HOUR };
+    const [one, other] = [0, 1].map(() => new Aftermath(model, masterKey("any order"), strikes, span));
+    const inOrder = Array.from({ length: 30 }, (_, number) => one.followed(number));
+    for (const number of [17, 29, 3, 3, 0, 4]) expect(other.followed(number)).toEqual(inOrder[number]);
+  });
+
   it("and what services come to while no site is struck make up what the chain of all in one says", () => {
     const question = inZones(["a", "b"], "1000h", "architecture: active-passive");
     const exact = exactFigures(modelOf(question), 0, { insight: false });

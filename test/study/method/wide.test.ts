@@ -1,0 +1,24 @@
+import fc from "fast-check";
+import { expect, it } from "vitest";
+import { check } from "../../../src/index.js";
+import { questionFrom } from "../../../src/library/given.js";
+import { enumerate, TooManyStates } from "../../../src/readings/enumerate/enumerate.js";
+import { fewestStates } from "../../../src/study/method/wide.js";
+import { OF_ANY_KIND, randomCluster } from "../../readings/randomClusters.js";
+
+const modelOf = (text: string) => questionFrom(text, {}).design.model;
+
+it("six nodes that fail in three ways have 12 over 6 states at least", () => {
+  expect(fewestStates(modelOf("{architecture: n+1, nodes: 6}"))).toBe(924);
+});
+
+it("no chain has fewer states than is said of it", () => {
+  const models = fc
+    .sample(randomCluster(OF_ANY_KIND, 5, ["patroni", "kubernetes"]), { seed: 8, numRuns: 120 })
+    .filter((text) => check(text).length === 0)
+    .map((text) => [text, modelOf(text)] as const)
+    .filter(([, model]) => fewestStates(model) > 8 && fewestStates(model) < 300);
+  expect(models.length).toBeGreaterThan(10);
+  for (const [text, model] of models)
+    expect(() => enumerate(model, { maxStates: fewestStates(model) - 1 }), text).toThrow(TooManyStates);
+});
