@@ -1,7 +1,7 @@
 import { studentTQuantile } from "../src/kernel/special/distributions.js";
 import { masterKey } from "../src/kernel/streams.js";
 import { Column, type Observation } from "../src/readings/simulate/observers/observation.js";
-import { handlersOf, Watch } from "../src/readings/simulate/observers/watch.js";
+import { handlersOf, Watch } from "../src/readings/simulate/watch.js";
 import { AcceleratedRun, acceleratedUnavailability } from "../src/study/method/accelerated.js";
 import { ORACLES, type Oracle } from "../test/readings/accelerate/rareOracles.js";
 import { secondsOf } from "./measure.js";

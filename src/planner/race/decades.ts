@@ -1,7 +1,7 @@
 import { remembered } from "../../kernel/remembered.js";
 import { masterKey } from "../../kernel/streams.js";
 import { type Begun, pool, task } from "../../kernel/tasks/task.js";
-import { handlersOf, Watch } from "../../readings/simulate/observers/watch.js";
+import { handlersOf, Watch } from "../../readings/simulate/watch.js";
 import type { Seen } from "../../study/method/watched.js";
 
 interface Replication {

@@ -6,8 +6,8 @@ import { FIRST_LOOK, nextLook, precisionReached } from "../../kernel/estimators/
 import { compensatedSum } from "../../kernel/estimators/sum.js";
 import { DOWN, type Model } from "../../kernel/model.js";
 import { Collected, Column, type Observation, UNSEEN_OUTAGE } from "../../readings/simulate/observers/observation.js";
-import type { Watch } from "../../readings/simulate/observers/watch.js";
 import { mostEvents, type Pace } from "../../readings/simulate/tooManyEvents.js";
+import type { Watch } from "../../readings/simulate/watch.js";
 import { isOver, type Progress, type TimeLimit } from "./ask.js";
 import { OutOfTime, ofLength, paceOfFirst, paceOfOnlyOne, shorter, TooLong } from "./length.js";
 import { Rows } from "./rows.js";

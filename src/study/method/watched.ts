@@ -3,8 +3,8 @@ import { remembered } from "../../kernel/remembered.js";
 import { masterKey } from "../../kernel/streams.js";
 import { task } from "../../kernel/tasks/task.js";
 import type { Observation } from "../../readings/simulate/observers/observation.js";
-import { handlersOf, Watch } from "../../readings/simulate/observers/watch.js";
 import type { Pace } from "../../readings/simulate/tooManyEvents.js";
+import { handlersOf, Watch } from "../../readings/simulate/watch.js";
 import { Blocks } from "./blocks.js";
 
 /** A model, and what is to be seen of it. */

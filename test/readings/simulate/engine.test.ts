@@ -10,8 +10,8 @@ import { engineFor, scripted } from "../../../src/readings/simulate/engine/engin
 import { Handlers } from "../../../src/readings/simulate/engine/handlers.js";
 import { UNKNOWN } from "../../../src/readings/simulate/engine/terms.js";
 import { Column, type Observation, YEAR } from "../../../src/readings/simulate/observers/observation.js";
-import { Watch } from "../../../src/readings/simulate/observers/watch.js";
 import { Simulation } from "../../../src/readings/simulate/simulation.js";
+import { Watch } from "../../../src/readings/simulate/watch.js";
 import { accountedFor } from "../../../src/study/answer.js";
 import { anyDraft, HOUR, modelOf, runs } from "../../architectures/specs.js";
 import { watchOf } from "./watchOf.js";

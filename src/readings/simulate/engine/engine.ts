@@ -88,7 +88,7 @@ class Compiled implements Engine {
   ): Shared<View> {
     const { memory } = this.calls;
     const length = this.lengthAt(address);
-    // A view of memory that has moved is empty, which one that was always so cannot tell.
+    // A view of memory that has moved is empty. One of no elements stays this one, which does not move.
     let view = new Kind(new ArrayBuffer(0));
     return () => {
       if (view.length !== length) view = new Kind(memory.buffer, address, length);

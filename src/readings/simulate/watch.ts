@@ -1,14 +1,22 @@
-import { Durations } from "../../../kernel/estimators/durations/durations.js";
-import type { Model } from "../../../kernel/model.js";
-import { type Engine, engineFor, type Shared } from "../engine/engine.js";
-import { Handlers } from "../engine/handlers.js";
-import type { Accounts, Sums } from "../engine/sums.js";
-import { mostEvents, type Pace } from "../tooManyEvents.js";
-import type { Account } from "./account.js";
-import { type Charges, CLASSES, Collected, Column, longRunFrom, type Observation, YEAR } from "./observation.js";
-import type { Bill } from "./paths.js";
-import { Periods } from "./periods.js";
-import { rtoOf, sightOf } from "./sight.js";
+import { Durations } from "../../kernel/estimators/durations/durations.js";
+import type { Model } from "../../kernel/model.js";
+import { engineFor, type Shared } from "./engine/engine.js";
+import { Handlers } from "./engine/handlers.js";
+import type { Accounts, Sums } from "./engine/sums.js";
+import type { Account } from "./observers/account.js";
+import {
+  type Charges,
+  CLASSES,
+  Collected,
+  Column,
+  longRunFrom,
+  type Observation,
+  YEAR,
+} from "./observers/observation.js";
+import type { Bill } from "./observers/paths.js";
+import { Periods } from "./observers/periods.js";
+import { rtoOf, sightOf } from "./observers/sight.js";
+import { mostEvents, type Pace } from "./tooManyEvents.js";
 
 const { LEVELS, EVENTS, CREDITS } = Column;
 const { YEARLY, YEARLY_COST } = Collected;
@@ -28,9 +36,9 @@ const OF_MISSION = [
 const STINT = 5000;
 
 /** What watches of a model share, with all that is remembered of it. @param what the longest that they are to see. */
-export function handlersOf(model: Model, master: Int32Array, { horizon }: Observation, engine?: Engine): Handlers {
+export function handlersOf(model: Model, master: Int32Array, { horizon }: Observation): Handlers {
   const bytes = 8 * model.services.count * (horizon / YEAR) * CLASSES;
-  return new Handlers(model, master, engine ?? engineFor(bytes));
+  return new Handlers(model, master, engineFor(bytes));
 }
 
 /**
@@ -103,6 +111,8 @@ export class Watch implements Bill, Accounts {
     for (let most = pace(0, 0, end), events = 0; !calls.follow(sums, Math.floor(Math.min(most, events + STINT))); ) {
       events = calls.events(runner);
       if (events > most) most = pace(events, calls.now(runner), end);
+      // Who is asked for the pace may have simulated something else.
+      engine.serve(handlers, this);
     }
     this.read();
     if (mission) {
