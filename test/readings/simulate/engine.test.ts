@@ -129,7 +129,7 @@ describe("the engine", () => {
 
   it("is the same once there is no room for more states", { tags: "deep" }, () => {
     const [model, what] = asked("bench/problem-b.yaml");
-    expect(heldAgainstSlowTwin({ ...model, renumbering: undefined }, what, 9_000_000)).toBeLessThan(1);
+    expect(heldAgainstSlowTwin({ ...model, renumbering: undefined }, what, 9_000_000)).toBeLessThan(0.3);
   });
 
   const files = readdirSync("scenarios").filter((file) => file.endsWith(".yaml"));
