@@ -95,7 +95,7 @@ async function command() {
   spawnSync(process.execPath, ["--input-type=module", "--eval", REHEARSAL], { stdio: "ignore" });
 }
 
-/** Such a text is read in a third of the time. What begins with `String.raw` would mean something else with escapes in it. */
+/** Such a text is read without decoding, into half the memory. What begins with `String.raw` would mean something else with escapes in it. */
 const inAscii = (code) =>
   code.replaceAll(/String\.raw`[^`]*`|[^\0-\x7f]/g, (found) =>
     found.length > 1 ? found : `\\u${found.charCodeAt(0).toString(16).padStart(4, "0")}`,

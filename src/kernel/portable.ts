@@ -24,7 +24,7 @@ export function highWord(x: number): int {
   return words[HIGH];
 }
 
-/** x with other ones. */
+/** x with another high word. */
 export function withHighWord(x: number, word: int): number {
   float[0] = x;
   words[HIGH] = word;

@@ -26,7 +26,7 @@ export interface Plan extends TimeLimit {
   readonly level: number;
   /** True where the single years of each replication are read. */
   readonly byYear?: boolean;
-  /** True where no durations are. */
+  /** True where nobody reads durations: they are not collected. */
   readonly isUntimed?: boolean;
   /** True: "auto" goes on to a power of two, so that runs which are much alike have as many, and meet the same failures. */
   readonly inPowersOfTwo?: boolean;

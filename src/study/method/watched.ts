@@ -14,7 +14,7 @@ export interface Seen {
   readonly seed: string;
   /** True where the single years of each replication are read. */
   readonly byYear?: boolean | undefined;
-  /** True where no durations are. */
+  /** True where nobody reads durations: they are not collected. */
   readonly isUntimed?: boolean | undefined;
 }
 

@@ -2,6 +2,7 @@ import type { Bins } from "../../../kernel/estimators/durations/bins.js";
 import { KeyedStreams } from "../../../kernel/keyedStreams.js";
 import { exp } from "../../../kernel/maths.js";
 import { type int, truncated } from "../../../kernel/portable.js";
+import { branchAt } from "../branchAt.js";
 import type { Paths } from "../observers/paths.js";
 import { Timer, Timers } from "../timers.js";
 import { Draft } from "./draft.js";
@@ -215,15 +216,9 @@ export class Runner extends Timers {
     return this.host.isClock(activity) ? life * this.streams.of(activity).uniform() : life;
   }
 
-  /** As `branchAt` has it. */
   private branchOf(choice: Choice): int {
-    const { weights, subject } = choice;
-    let rest = this.streams.of(choice.stream + (choice.isRenumbered ? this.names[subject] : subject)).uniform();
-    for (let branch = 0; branch < weights.length - 1; branch++) {
-      rest -= weights[branch];
-      if (rest < 0) return branch;
-    }
-    return weights.length - 1;
+    const subject = choice.isRenumbered ? this.names[choice.subject] : choice.subject;
+    return branchAt(this.streams.of(choice.stream + subject).uniform(), choice.weights);
   }
 
   private exchange(one: int, other: int): void {
