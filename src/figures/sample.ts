@@ -77,6 +77,7 @@ export const lossCounts = (sample: Table, kinds: readonly number[]): Float64Arra
 
 /** The sum of some columns, counted from the `first` of their kind. */
 function addedUp(sample: Table, first: number, columns: readonly number[]): Float64Array {
+  if (columns.length === 1) return sample.column(first + columns[0]!);
   const total = new Float64Array(sample.replications);
   for (const at of columns) {
     const column = sample.column(first + at);

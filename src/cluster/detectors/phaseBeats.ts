@@ -33,38 +33,38 @@ export function phaseBeats(walk: Walk, mean: number, variance: number): Beats {
   const top = leaps.length - 1;
   const topSteps = leaps[top]!.length;
 
-  /** Goes on while `may` allows so many steps with so much hazard. */
-  function travel(may: (steps: number, hazard: number) => boolean): {
-    at: Float64Array;
-    steps: number;
-    hazard: number;
-  } {
-    let at = walk.start;
+  /** Where the last travel has led. */
+  const at = walk.start.slice();
+  const room = walk.start.slice();
+
+  /** Goes on for so many steps and so much hazard at most. */
+  function travel(mostSteps: number, mostHazard: number): { steps: number; hazard: number } {
+    at.set(walk.start);
     let steps = 0;
     let hazard = 0;
     for (let level = top; level >= 0; level--) {
       const leap = leaps[level]!;
       for (let turn = level === top ? SETTLED : 1; turn > 0; turn--) {
         const through = hazard + hazardOf(at, leap);
-        if (!may(steps + leap.length, through)) break;
-        at = afterLeap(at, leap);
+        if (steps + leap.length > mostSteps || !(through <= mostHazard)) break;
+        makeLeap(at, leap, room);
         steps += leap.length;
         hazard = through;
       }
     }
-    return { at, steps, hazard };
+    return { steps, hazard };
   }
 
   const horizon = topSteps * (top === HIGHEST_LEVEL ? 1 : SETTLED);
-  const settled = travel((steps) => steps <= horizon);
-  const perStep = hazardOf(settled.at, leaps[top]!) / topSteps;
+  const settled = travel(horizon, Number.POSITIVE_INFINITY);
+  const perStep = hazardOf(at, leaps[top]!) / topSteps;
   return {
     mean,
     variance,
     hazardAfter: (n) =>
-      n <= horizon ? travel((steps) => steps <= n).hazard : settled.hazard + (n - horizon) * perStep,
+      n <= horizon ? travel(n, Number.POSITIVE_INFINITY).hazard : settled.hazard + (n - horizon) * perStep,
     firstPast: (hazard) => {
-      if (hazard < settled.hazard) return travel((_, through) => through <= hazard).steps + 1;
+      if (hazard < settled.hazard) return travel(Number.POSITIVE_INFINITY, hazard).steps + 1;
       return horizon + Math.floor((hazard - settled.hazard) / perStep) + 1;
     },
   };
@@ -72,21 +72,28 @@ export function phaseBeats(walk: Walk, mean: number, variance: number): Beats {
 
 /** Where a walk that has gone on for long is: the probability of each state, given that it has not ended. */
 export function longAfter(walk: Walk): Float64Array {
-  let at = walk.start;
-  for (const leap of leapsOf(walk)) at = afterLeap(at, leap);
+  const at = walk.start.slice();
+  for (const leap of leapsOf(walk)) makeLeap(at, leap, at.slice());
   return at;
 }
 
-/** Leaps of 1, 2, 4… steps, until from every state more than half have ended within one. */
+/** Leaps of 1, 2, 4… steps, until from every state more than half have ended within one, or it no longer matters from which. */
 function leapsOf({ steps, ends }: Walk): Leap[] {
   const lasts = ends.map((end, i) => complement(end, rowSum(steps, i, ends.length)));
   const leaps: Leap[] = [
     { length: 1, to: steps.map((s, cell) => ratio(s, lasts[Math.floor(cell / ends.length)]!)), lasts, ends },
   ];
-  while (leaps.length <= HIGHEST_LEVEL && leaps[leaps.length - 1]!.ends.some((e) => e <= 0.5)) {
-    leaps.push(doubled(leaps[leaps.length - 1]!));
-  }
+  const isLongEnough = (leap: Leap) => leap.ends.every((end) => end > 0.5) || forgets(leap);
+  while (leaps.length <= HIGHEST_LEVEL && !isLongEnough(leaps.at(-1)!)) leaps.push(doubled(leaps.at(-1)!));
   return leaps;
+}
+
+/** Does it lead to the same from every state that any go on from, to nine digits? */
+function forgets({ to, lasts }: Leap): boolean {
+  const size = lasts.length;
+  const first = size * lasts.findIndex((share) => share > 0);
+  const isAsFromFirst = (share: number, cell: number) => Math.abs(share - to[first + (cell % size)]!) <= 1e-9 * share;
+  return to.every((share, cell) => lasts[Math.floor(cell / size)] === 0 || isAsFromFirst(share, cell));
 }
 
 /** 1 − end; where that would lose digits, the same as computed otherwise. (A product of 2^52 factors would drift near 1.) */
@@ -136,16 +143,16 @@ function hazardOf(at: Float64Array, { lasts, ends }: Leap): number {
   return end < 0.5 ? -log1p(-end) + 0 : -log(last);
 }
 
-/** Where those are who have gone on through the leap. */
-function afterLeap(at: Float64Array, { to, lasts }: Leap): Float64Array {
+/** Moves `at` to where those are who have gone on through the leap. @param next room to reckon in. */
+function makeLeap(at: Float64Array, { to, lasts }: Leap, next: Float64Array): void {
   const size = at.length;
-  const next = new Float64Array(size);
   let sum = 0;
+  next.fill(0);
   for (let i = 0; i < size; i++) {
     const share = at[i]! * lasts[i]!;
+    if (share === 0) continue;
     sum += share;
     for (let j = 0; j < size; j++) next[j]! += share * to[i * size + j]!;
   }
-  for (let j = 0; j < size; j++) next[j] = ratio(next[j]!, sum);
-  return next;
+  for (let j = 0; j < size; j++) at[j] = ratio(next[j]!, sum);
 }

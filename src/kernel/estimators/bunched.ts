@@ -1,5 +1,5 @@
 import type { Events } from "./events.js";
-import { compensatedSum } from "./sum.js";
+import { compensatedSum, squaresAbout } from "./sum.js";
 
 /**
  * What totals by replication tell of events that are not recorded one by one. Each replication with something in it is one event at
@@ -20,9 +20,7 @@ export function bunched(totals: Float64Array, most = Number.POSITIVE_INFINITY): 
   const sum = compensatedSum(totals);
   if (n < KNOWN_SPREAD || count === 0) return { count, sum, sumOfSquares };
   const mean = sum / n;
-  const squares = new Float64Array(n);
-  for (let i = 0; i < n; i++) squares[i] = (totals[i] - mean) * (totals[i] - mean);
-  const variance = compensatedSum(squares) / (n - 1);
+  const variance = squaresAbout(mean, totals) / (n - 1);
   const ofOdds = Math.max(0, 1 - mean / most) * mean;
   const alike = variance > 0 ? Math.min(MOST_ALIKE, Math.floor((n * ofOdds * ofOdds) / variance)) : MOST_ALIKE;
   return alike > count ? { count: alike, sum, sumOfSquares: (sum * sum) / alike } : { count, sum, sumOfSquares };

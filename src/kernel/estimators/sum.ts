@@ -14,3 +14,16 @@ export function compensatedSum(values: ArrayLike<number>): number {
   }
   return Number.isFinite(sum) ? sum + lost : sum;
 }
+
+/** The same of the squares of their distances from a centre. */
+export function squaresAbout(centre: number, values: ArrayLike<number>): number {
+  let sum = 0;
+  let lost = 0;
+  for (let i = 0; i < values.length; i++) {
+    const square = (values[i] - centre) * (values[i] - centre);
+    const next = sum + square;
+    lost += sum >= square ? sum - next + square : square - next + sum;
+    sum = next;
+  }
+  return Number.isFinite(sum) ? sum + lost : sum;
+}

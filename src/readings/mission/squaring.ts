@@ -14,8 +14,8 @@ export function bySquaring(chain: Transitions, time: number, rewards: readonly F
   let chances = matrix[0]!;
   for (let left = doublings; left > 0; left--) {
     gained = gained.map((sofar) => Float64Array.from(sofar, (x, s) => x + dot(matrix[s]!, sofar)));
-    if (left > 1) matrix = product(matrix, matrix).map(normalised);
-    else chances = normalised(product([matrix[0]!], matrix)[0]!);
+    if (left > 1) matrix = matrix.map((row) => normalised(product(row, matrix)));
+    else chances = normalised(product(matrix[0]!, matrix));
   }
   return { gained: gained.map((g) => g[0]!), chances };
 }
@@ -36,6 +36,7 @@ function oneStep(chain: Transitions, jumps: Jumps, time: number, rewards: readon
   const n = chain.states;
   const { at, above } = poisson(jumps.rate * time);
   const once = jumpMatrix(chain, jumps);
+  const targets = once.map((row) => Int32Array.from(row.keys()).filter((t) => row[t] !== 0));
   const matrix = zeros(n);
   let power = identity(n);
   const gained = rewards.map(() => new Float64Array(n));
@@ -46,7 +47,7 @@ function oneStep(chain: Transitions, jumps: Jumps, time: number, rewards: readon
       for (let s = 0; s < n; s++) gain[s]! += (above[k]! / jumps.rate) * seen[r]![s]!;
       seen[r] = Float64Array.from(once, (row) => dot(row, seen[r]!));
     }
-    power = product(power, once);
+    power = power.map((row) => afterJump(row, once, targets));
   }
   return { matrix, gained };
 }
@@ -75,15 +76,24 @@ function addScaled(into: Float64Array[], rows: Float64Array[], factor: number): 
   }
 }
 
-function product(a: readonly Float64Array[], b: readonly Float64Array[]): Float64Array[] {
-  return a.map((row) => {
-    const out = new Float64Array(row.length);
-    for (let k = 0; k < row.length; k++) {
-      const x = row[k]!;
-      if (x === 0) continue;
-      const other = b[k]!;
-      for (let t = 0; t < out.length; t++) out[t]! += x * other[t]!;
-    }
-    return out;
-  });
+/** A row times a matrix of which each row is 0 but for a few targets. */
+function afterJump(row: Float64Array, once: readonly Float64Array[], targets: readonly Int32Array[]): Float64Array {
+  const out = new Float64Array(row.length);
+  for (let s = 0; s < row.length; s++) {
+    const [chances, to] = [once[s]!, targets[s]!];
+    for (let i = 0; i < to.length; i++) out[to[i]!]! += row[s]! * chances[to[i]!]!;
+  }
+  return out;
+}
+
+/** A row times a matrix, four rows of that at a time: to load and store the sums takes longer than to add. */
+function product(row: Float64Array, matrix: readonly Float64Array[]): Float64Array {
+  const out = new Float64Array(row.length);
+  for (let k = 0; k < row.length; k += 4) {
+    const [w = 0, x = 0, y = 0, z = 0] = row.subarray(k, k + 4);
+    if (w + x + y + z === 0) continue;
+    const [a, b = a, c = a, d = a] = matrix.slice(k, k + 4) as [Float64Array, ...Float64Array[]];
+    for (let t = 0; t < out.length; t++) out[t] = out[t]! + w * a[t]! + x * b[t]! + y * c[t]! + z * d[t]!;
+  }
+  return out;
 }

@@ -1,6 +1,6 @@
 import { studentTQuantile } from "../../special/distributions.js";
 import { type Interval, requireLevel } from "../interval.js";
-import { compensatedSum } from "../sum.js";
+import { compensatedSum, squaresAbout } from "../sum.js";
 
 /**
  * The mean of independent replications: x̄ ± t(n−1)·s/√n. Two-sided. No value: mean null; one value: no ends, as its
@@ -34,9 +34,7 @@ export function pairedDifference(a: ArrayLike<number>, b: ArrayLike<number>, lev
 
 /** s/√n about the given mean, for two values or more. */
 function standardError(values: ArrayLike<number>, mean: number): number {
-  const squares = new Float64Array(values.length);
-  for (let i = 0; i < values.length; i++) squares[i] = (values[i] - mean) * (values[i] - mean);
-  return Math.sqrt(compensatedSum(squares) / (values.length - 1) / values.length);
+  return Math.sqrt(squaresAbout(mean, values) / (values.length - 1) / values.length);
 }
 
 /** Stands in for an interval narrower than the floats around it. */
