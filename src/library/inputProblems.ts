@@ -13,6 +13,20 @@ export function problemsIn(error: unknown): readonly Problem[] {
   throw error;
 }
 
+/** What each of several that know nothing of one another finds. @throws InputProblems with the problems of all. */
+export function eachOf<Found extends unknown[]>(...finds: { [I in keyof Found]: () => Found[I] }): Found {
+  const problems: Problem[] = [];
+  const found = finds.map((find) => {
+    try {
+      return find();
+    } catch (error) {
+      return problems.push(...problemsIn(error));
+    }
+  });
+  if (problems.length > 0) throw new InputProblems(problems);
+  return found as Found;
+}
+
 /** One problem with a flag or a file as a whole. */
 export function inputProblem(file: string, message: string, suggestion?: string): InputProblems {
   return new InputProblems([{ file, path: "", message, suggestion }]);

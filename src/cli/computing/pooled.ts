@@ -1,5 +1,5 @@
 import { withPool } from "../../kernel/tasks/task.js";
-import { inputProblem } from "../../library/inputProblems.js";
+import { eachOf, inputProblem } from "../../library/inputProblems.js";
 import { printable } from "../../notation/document/printable.js";
 import { counted } from "../../notation/words/said.js";
 import { Dispatcher, type Store } from "../../pool/dispatcher.js";
@@ -15,16 +15,19 @@ type Flags = Readonly<Record<string, unknown>>;
 
 /** Does the work of a command with the help that its flags name. @param store results that there are already. @throws InputProblems */
 export async function pooled(flags: Flags, work: () => Promise<number>, store?: Store): Promise<number> {
-  const threads = new Threads(workersOf(flags));
-  const address = store ? undefined : queueOf(flags);
-  const kept = flags.keep === undefined ? undefined : keptIn(String(flags.keep));
+  const [threads, address, kept] = eachOf(
+    () => new Threads(workersOf(flags)),
+    () => (store ? undefined : queueOf(flags)),
+    () => (flags.keep === undefined ? undefined : keptIn(String(flags.keep))),
+  );
   const queue = address && (await queueAt(address));
   const pool = new Dispatcher(queue ? [threads, queue] : [threads], store ?? kept);
   try {
     const exit = await withPool(pool, work);
     if (kept) process.stderr.write(printable(`${flags.keep}: ${keptText(kept, pool)}\n`));
     if (queue) say(address, sharedText(queue, pool));
-    if (process.env.HASIM_DEBUG) process.stderr.write(`blocks: ${JSON.stringify(pool.counts)}\n`);
+    if (process.env.HASIM_DEBUG)
+      process.stderr.write(`blocks: ${JSON.stringify({ ...pool.counts, doneHere: [...pool.doneHere] })}\n`);
     return exit;
   } finally {
     await pool.close();

@@ -1,6 +1,6 @@
 import type { Argv } from "yargs";
 import { ACTIVITIES } from "../../cluster/story/lawNames.js";
-import { inputProblem } from "../../library/inputProblems.js";
+import { eachOf, inputProblem } from "../../library/inputProblems.js";
 import { nearest } from "../../notation/document/nearest.js";
 import { parseDuration } from "../../notation/units/duration.js";
 import { parseShare } from "../../notation/units/share.js";
@@ -33,21 +33,26 @@ export function withAskFlags<T>(yargs: Argv<T>): Argv<T> {
 
 /** The flags as an Ask. @throws InputProblems naming each flag that is wrong. */
 export function askOf(flags: Readonly<Record<string, unknown>>): Ask {
-  const replications = flags.replications === "auto" ? "auto" : whole("--replications", flags.replications, 2);
+  const [replications, length, precision, maxEvents, phases, maxStates, limit] = eachOf(
+    (): Ask["replications"] =>
+      flags.replications === "auto" ? "auto" : whole("--replications", flags.replications, 2),
+    () => (flags.length === undefined ? {} : { length: timeOf("--length", flags.length) }),
+    () => precisionOf(String(flags.precision ?? "5%")),
+    () => whole("--max-events", flags["max-events"] ?? DEFAULT_ASK.maxEvents, 1000),
+    () => phasesOf((flags.phases as string[] | undefined) ?? []),
+    () => (flags["max-states"] === undefined ? {} : { maxStates: whole("--max-states", flags["max-states"], 2) }),
+    () => (flags["max-time"] === undefined ? {} : timeLimit(flags["max-time"])),
+  );
   return {
     ...DEFAULT_ASK,
     method: flags.method as Ask["method"],
     replications,
-    ...(flags.length === undefined ? {} : { length: timeOf("--length", flags.length) }),
-    precision: precisionOf(String(flags.precision ?? "5%")),
-    maxEvents: whole("--max-events", flags["max-events"] ?? DEFAULT_ASK.maxEvents, 1000),
-    exact: {
-      phases: phasesOf((flags.phases as string[] | undefined) ?? []),
-      progress: progressLine("states"),
-      ...(flags["max-states"] === undefined ? {} : { maxStates: whole("--max-states", flags["max-states"], 2) }),
-    },
+    ...length,
+    precision,
+    maxEvents,
+    exact: { phases, progress: progressLine("states"), ...maxStates },
     progress: progressLine(),
-    ...(flags["max-time"] === undefined ? {} : timeLimit(flags["max-time"])),
+    ...limit,
   };
 }
 

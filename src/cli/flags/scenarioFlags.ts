@@ -1,10 +1,10 @@
 import type { Argv } from "yargs";
 import type { z } from "zod";
 import { designsThat } from "../../architectures/registry.js";
-import { InputProblems, inputProblem, problemsIn } from "../../library/inputProblems.js";
+import { eachOf, inputProblem } from "../../library/inputProblems.js";
 import { formsOf } from "../../notation/document/forms.js";
 import { alike } from "../../notation/document/keys.js";
-import { type Problem, quote } from "../../notation/document/problem.js";
+import { quote } from "../../notation/document/problem.js";
 import { parseDuration } from "../../notation/units/duration.js";
 import { OBJECTIVE_FLAGS } from "../../objectives/registry.js";
 import { PLATFORMS } from "../../platforms/registry.js";
@@ -104,21 +104,16 @@ export const inYaml = (field: string, text: string): string => (field.startsWith
 
 /** What the flags of a call say about the scenario. @throws InputProblems with all that say nothing. */
 export function overridesOf(flags: Readonly<Record<string, unknown>>): Overrides {
-  const overrides: Record<string, string> = {};
-  const problems: Problem[] = [];
   const given = Object.entries(FIELDS).filter(([flag]) => flags[flag] !== undefined);
-  for (const [flag, { field, inYaml: written }] of given) {
-    try {
+  const overrides = eachOf(
+    ...given.map(([flag, { field, inYaml: written }]) => () => {
       const [same] = given.find((other) => other[1].field === field)!;
       if (same !== flag) throw inputProblem(`--${flag}`, `says the same as --${same}; keep one of them`);
       const text = String(flags[flag]);
-      overrides[field] = written ? written(text) : inYaml(field, text);
-    } catch (error) {
-      problems.push(...problemsIn(error));
-    }
-  }
-  if (problems.length > 0) throw new InputProblems(problems);
-  return { ...overrides, ...settingOverrides(flags.set, "platform.settings") };
+      return [field, written ? written(text) : inYaml(field, text)] as const;
+    }),
+  );
+  return { ...Object.fromEntries(overrides), ...settingOverrides(flags.set, "platform.settings") };
 }
 
 /** The same for one value of a flag by its name; a name that is no flag is the path of a field, or a setting of the platform. */
