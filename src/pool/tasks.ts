@@ -2,3 +2,4 @@
 import "../library/answers.js";
 import "../planner/capacity/capacity.js";
 import "../study/compare/sweep.js";
+import "../study/inputUncertainty.js";
