@@ -20,6 +20,8 @@ const PATIENCE = { least: 2000, most: 20_000 } as const;
 
 /** Milliseconds of a work that tell its pace. */
 const PACE = 30;
+/** A work of which nobody knows the end is taken to go on so many times as long as it has lasted. */
+const OPEN_ENDED = 5;
 
 interface Job {
   readonly task: Task;
@@ -32,6 +34,8 @@ interface Job {
 export class Dispatcher implements Pool {
   /** How many results came from where. */
   readonly counts = { here: 0, elsewhere: 0, stored: 0, failed: 0 };
+  /** The names of the tasks that were done here. */
+  readonly doneHere = new Set<string>();
   private readonly open = new Map<number, Job>();
   private readonly bell = sharedCell();
   private readonly since = performance.now();
@@ -55,12 +59,13 @@ export class Dispatcher implements Pool {
     return others > 0 ? AHEAD * (1 + others) : this.store ? 1 : 0;
   }
 
-  advanced(work: object, share: number): void {
-    const now = performance.now();
+  advanced(work: object, share: number | null): void {
     const first = this.works.get(work);
-    if (!first) this.works.set(work, { since: now, share });
-    else if (share > first.share && now - first.since > PACE)
-      this.foreseen = Math.max(this.foreseen, ((now - first.since) * (1 - share)) / (share - first.share));
+    if (!first) return void this.works.set(work, { since: performance.now(), share: share ?? 0 });
+    const lasted = performance.now() - first.since;
+    if (lasted <= PACE || (share !== null && share <= first.share)) return;
+    const times = share === null ? OPEN_ENDED : (1 - share) / (share - first.share);
+    this.foreseen = Math.max(this.foreseen, lasted * times);
   }
 
   begin<Result>(task: Task<Result>): Begun<Result> {
@@ -117,6 +122,7 @@ export class Dispatcher implements Pool {
     try {
       const result = job.task.run();
       this.counts.here++;
+      this.doneHere.add(job.task.name);
       this.end(job, { result });
       return result;
     } finally {

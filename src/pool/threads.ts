@@ -11,10 +11,10 @@ const NEXT_AFTER = 30;
 /** Work that is foreseen to take so many milliseconds starts them at once. Its pace at first is several times slower than later. */
 const LONG = 3000;
 /**
- * Node compiles and collects on other cores, the more the more varied the work, and every thread compiles for itself. One that finds less
- * than this share of a core idle, over so many milliseconds and the last third of the time, slows the others by more than it does.
+ * Node compiles and collects on other cores, and every thread compiles for itself: while work is varied and young, a thread keeps so many
+ * cores busy, and one too many slows the others by more than it does. That is over after so many milliseconds.
  */
-const IDLE = { share: 0.8, over: 400 } as const;
+const YOUNG = { cores: 1.4, until: 8000 } as const;
 
 export const MOST_THREADS = 512;
 
@@ -34,14 +34,16 @@ export function started(script: string, data: object = {}): { readonly worker: W
 export class Threads implements Hands {
   private readonly all: ReturnType<typeof started>[] = [];
   private most: number;
-  /** From when on they are started. */
-  private from: number | undefined;
-  private readonly load: Load | undefined;
+  /** The most while work is young. */
+  private readonly few: number;
+  /** When work began, and from when on they are started. */
+  private since: number | undefined;
+  private from = Number.POSITIVE_INFINITY;
 
-  /** @param workers threads in all; undefined: one for each core that is idle. */
+  /** @param workers threads in all; undefined: one for each core. */
   constructor(workers: number | undefined) {
     this.most = (workers ?? cores()) - 1;
-    this.load = workers === undefined ? new Load() : undefined;
+    this.few = (workers ?? Math.floor(cores() / YOUNG.cores)) - 1;
   }
 
   count(foreseen: number): number {
@@ -49,9 +51,10 @@ export class Threads implements Hands {
     if (all.length === this.most) return all.length;
     const now = performance.now();
     const isLong = foreseen >= LONG;
-    this.from = Math.min(this.from ?? Number.POSITIVE_INFINITY, now + (isLong ? 0 : FIRST_AFTER));
-    const compiling = isLong || !this.load ? 0 : Math.max(0, this.load.cores() - 1 - all.length);
-    const wanted = Math.min(Math.floor(this.most + 1 - IDLE.share - compiling), 1 + (now - this.from) / NEXT_AFTER);
+    this.since ??= now;
+    this.from = Math.min(this.from, now + (isLong ? 0 : FIRST_AFTER));
+    const allowed = isLong || now - this.since >= YOUNG.until ? this.most : Math.min(this.most, this.few);
+    const wanted = Math.min(allowed, 1 + (now - this.from) / NEXT_AFTER);
     try {
       while (all.length + 1 <= wanted) {
         const thread = started("thread");
@@ -80,25 +83,6 @@ export class Threads implements Hands {
 
   close(): Promise<unknown> {
     return Promise.all(this.all.splice(0).map(({ worker }) => worker.terminate()));
-  }
-}
-
-/** How busy this program keeps the machine. */
-class Load {
-  private readonly begun = performance.now();
-  private since = this.begun;
-  private used = process.cpuUsage();
-  private last = 0;
-
-  /** In cores, as last measured. */
-  cores(): number {
-    const now = performance.now();
-    if (now - this.since < Math.max(IDLE.over, (now - this.begun) / 3)) return this.last;
-    const { user, system } = process.cpuUsage(this.used);
-    this.last = (user + system) / 1000 / (now - this.since);
-    this.since = now;
-    this.used = process.cpuUsage();
-    return this.last;
   }
 }
 

@@ -35,6 +35,15 @@ it("a result that comes twice counts once", async () => {
   expect(pool.counts).toMatchObject({ here: 0, elsewhere: 3 });
 });
 
+it("others have plenty to do before this thread turns to a task that may be long", async () => {
+  const offers: Offer[] = [];
+  const pool = new Dispatcher([{ ...hands(() => []), offer: (offer) => offers.push(offer) }]);
+  const tasks = Array.from({ length: 1000 }, (_, n) => ({ ...square(n), run: () => offers.length }));
+  const [offered] = await withPool(pool, () => [...resultsOf(tasks)]);
+  expect(offered).toBeGreaterThan(50);
+  expect(offered).toBeLessThan(200);
+});
+
 it("what fails elsewhere is done here, and throws here what it throws", async () => {
   expect(await squares(new Dispatcher([hands(() => [undefined])]))).toEqual([1, 4, 9]);
   await expect(squares(new Dispatcher([hands(() => [undefined])]), [1, -1])).rejects.toThrow(RangeError);

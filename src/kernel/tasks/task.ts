@@ -24,8 +24,8 @@ export interface Pool {
   /** How many tasks are worth beginning before their results are needed; 0 while one is better off alone. */
   room(): number;
   begin<Result>(task: Task<Result>): Begun<Result>;
-  /** Told which share of some work is done, so that it sees early whether that will be long. */
-  advanced?(work: object, share: number): void;
+  /** Told which share of some work is done, so that it sees early whether that will be long; null where its end is not known. */
+  advanced?(work: object, share: number | null): void;
   /** Of a shard: it is told the bulk of the work, and ends the study there. */
   divide?(tasks: readonly Task[]): never;
 }
@@ -66,13 +66,16 @@ export async function withPool<Result>(helping: Pool, work: () => Result | Promi
   }
 }
 
+/** All of a list will be needed, so it is begun so many times further ahead: nobody runs out of tasks while this thread is in a long one. */
+const FURTHER = 8;
+
 /** The results of tasks, one after another, while the next ones are under way. */
 export function* resultsOf<Result>(tasks: readonly Task<Result>[]): Generator<Result> {
   const begun: Begun<Result>[] = [];
   try {
     for (let done = 0; done < tasks.length; done++) {
       pool.advanced?.(tasks, done / tasks.length);
-      const end = Math.min(tasks.length, done + Math.max(1, pool.room()));
+      const end = Math.min(tasks.length, done + Math.max(1, FURTHER * pool.room()));
       while (done + begun.length < end) begun.push(pool.begin(tasks[done + begun.length]!));
       yield begun.shift()!.result();
     }

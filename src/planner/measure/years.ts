@@ -111,8 +111,11 @@ export class Years {
   private nextLook(): void {
     const { run, worst } = this;
     const wanted = this.most.looks[this.looks.length]!;
-    run.foresee(Math.ceil((wanted * DISRUPTION_CLASSES.length) / run.worstOfYears.length));
+    const forYears = (wanted * DISRUPTION_CLASSES.length) / run.worstOfYears.length;
+    const from = Math.max(1, run.done);
     while (run.done < LEAST || (this.years < wanted && run.events < this.most.events)) {
+      // Before the first one nobody knows for how many the work will do.
+      if (run.done === from) run.foresee(Math.ceil(Math.min(forYears, (from * this.most.events) / run.events)));
       run.advance();
       this.note(run.worstOfYears);
       this.down.push(...run.ofYears.down);

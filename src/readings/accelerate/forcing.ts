@@ -85,6 +85,8 @@ export class Forcing implements Chance {
   private zeal = 1;
   /** Choices with a rare way that the branch has met. */
   private choices = 0;
+  /** The weights of the present one, once it is drawn whether it goes a rare way. */
+  private readonly ways: number[] = [];
   private readonly longer: (law: Law) => Sampler | null = remembered((law) =>
     law.variance > 0 ? lengthBiased(law) : null,
   );
@@ -163,10 +165,10 @@ export class Forcing implements Chance {
     const isRare = stream.uniform() < chance;
     this.weigh(isRare ? rare / chance : (1 - rare) / (1 - chance));
     const share = isRare ? rare : 1 - rare;
-    return branchAt(
-      stream.uniform(),
-      weights.map((weight) => (isRareWay(weight) === isRare ? weight / share : 0)),
-    );
+    const { ways } = this;
+    ways.length = weights.length;
+    for (let i = 0; i < ways.length; i++) ways[i] = isRareWay(weights[i]!) === isRare ? weights[i]! / share : 0;
+    return branchAt(stream.uniform(), ways);
   }
 
   uniform(): number {

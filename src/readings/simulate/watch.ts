@@ -124,21 +124,14 @@ export class Watch implements Bill, Accounts {
 
   /** Those of all replications so far, by `Collected`. More may be added to them. */
   durations(): readonly Durations[] {
-    const { engine } = this.handlers;
-    const { calls } = engine;
-    const octave = engine.floats(calls.octave());
-    for (const [which, durations] of this.collected.slice(0, this.collects ? YEARLY + 1 : 0).entries()) {
-      for (let n = 0, end = 0; end >= 0; n++) {
-        end = calls.drain(this.sums, which, n);
-        if (end > 0) durations.addPacked(octave().subarray(0, end));
-      }
-    }
+    for (const [which, durations] of this.collected.entries())
+      for (const some of this.drained(which)) durations.addPacked(some);
     return this.collected;
   }
 
-  /** The same; the watch goes on without them. */
-  takeDurations(): readonly Durations[] {
-    const taken = this.durations();
+  /** Those since the last call, each packed in several parts; the watch goes on without them. */
+  takeDurations(): readonly (readonly Float64Array[])[] {
+    const taken = this.collected.map((durations, which) => [durations.packed(), ...this.drained(which)]);
     this.collected = noDurations();
     return taken;
   }
@@ -158,6 +151,18 @@ export class Watch implements Bill, Accounts {
 
   areOpen(): boolean {
     return this.accounts.some(({ open }) => open);
+  }
+
+  /** Takes those of a kind out of the engine. */
+  private drained(which: number): Float64Array[] {
+    const { engine } = this.handlers;
+    const octave = engine.floats(engine.calls.octave());
+    const parts: Float64Array[] = [];
+    for (let n = 0, end = 0; end >= 0 && this.collects && which <= YEARLY; n++) {
+      end = engine.calls.drain(this.sums, which, n);
+      if (end > 0) parts.push(octave().slice(0, end));
+    }
+    return parts;
   }
 
   private open(from: number, end: number): void {

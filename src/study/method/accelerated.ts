@@ -32,6 +32,9 @@ const GROWTH = 0.2;
 /** More activities than that in one excursion, and too little time is left in which all is well. */
 const LONGEST_EXCURSION = 200;
 
+/** One of its activities takes as long as so many ordinary ones. */
+const WEIGHT = 6;
+
 const LEAST_EFFECTIVE = 100;
 /** Fewer will do where no more is asked for than they tell: n of them, all alike, tell a figure to 2/√n. */
 const leastEffective = ({ precision }: Target): number => Math.min(LEAST_EFFECTIVE, 4 / (precision * precision));
@@ -155,7 +158,7 @@ class Begun {
 
   constructor(pushed: Pushed) {
     this.reading = readingOf(pushed);
-    this.blocks = new Blocks((from, count) => blockOf(pushed, from, count));
+    this.blocks = new Blocks((from, count) => blockOf(pushed, from, count), WEIGHT);
   }
 
   advance(): void {

@@ -21,7 +21,7 @@ export interface Seen {
 /** Replications in a row: what a watch showed after each, end to end, and the durations of all. */
 interface Block {
   readonly shown: Float64Array;
-  readonly durations: readonly Float64Array[];
+  readonly durations: readonly (readonly Float64Array[])[];
 }
 
 const handlersFor = remembered(
@@ -48,7 +48,7 @@ const blockOf = task("replications", (seen: Seen, from: number, count: number): 
       at += list.length;
     }
   }
-  return { shown, durations: watch.takeDurations().map((one) => one.packed()) };
+  return { shown, durations: watch.takeDurations() };
 });
 
 /** Replications 0, 1, 2… as one watch sees them, whoever has simulated them. */
@@ -95,7 +95,7 @@ export class Watched {
       this.at += list.length;
     }
     if (this.at < shown.length) return;
-    for (const [i, one] of this.watch.durations().entries()) one.addPacked(durations[i]!);
+    for (const [i, one] of this.watch.durations().entries()) for (const some of durations[i]!) one.addPacked(some);
     this.block = null;
   }
 }

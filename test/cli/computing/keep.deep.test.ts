@@ -52,7 +52,8 @@ it("what is changed computes only what is new, and another seed everything", asy
     return /(\d+) found, (\d+) computed/.exec(stderr)!.slice(1).map(Number);
   };
   const [, blocks] = await counts(run(1_000));
-  expect((await counts(run(2_000)))[0]).toBe(blocks);
+  // The last one was cut short.
+  expect((await counts(run(2_000)))[0]).toBe(blocks! - 1);
   expect((await counts([...run(1_000), "--seed", "2"]))[0]).toBe(0);
   await counts(sweep("4..5"));
   expect((await counts(sweep("3..6")))[0]).toBe(2);
@@ -89,4 +90,18 @@ it.each([
     stdout: "",
     stderr: expect.stringContaining(said),
   });
+});
+
+it.each([
+  [
+    ["--workers", "two", "--keep", B, "--queue", "ftp://x"],
+    ["--workers", "--queue", B],
+  ],
+  [
+    ["--precision", "z", "--max-events", "1", "--max-time", "0s"],
+    ["--precision", "--max-events", "--max-time"],
+  ],
+])("of %j each is named", async (flags, places) => {
+  const { code, stderr } = await hasim([...run(2), ...flags]);
+  expect([code, stderr.match(/^[^:]+(?=:)/gm)]).toEqual([2, places]);
 });
