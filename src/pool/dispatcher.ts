@@ -34,8 +34,6 @@ interface Job {
 export class Dispatcher implements Pool {
   /** How many results came from where. */
   readonly counts = { here: 0, elsewhere: 0, stored: 0, failed: 0 };
-  /** The names of the tasks that were done here. */
-  readonly doneHere = new Set<string>();
   private readonly open = new Map<number, Job>();
   private readonly bell = sharedCell();
   private readonly since = performance.now();
@@ -122,7 +120,6 @@ export class Dispatcher implements Pool {
     try {
       const result = job.task.run();
       this.counts.here++;
-      this.doneHere.add(job.task.name);
       this.end(job, { result });
       return result;
     } finally {

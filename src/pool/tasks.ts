@@ -2,4 +2,3 @@
 import "../library/answers.js";
 import "../planner/capacity/capacity.js";
 import "../study/compare/sweep.js";
-import "../study/inputUncertainty.js";

@@ -5,7 +5,6 @@ import type { AcceleratedSample, Table } from "../figures/sample.js";
 import type { Interval } from "../kernel/estimators/interval.js";
 import { meanInterval } from "../kernel/estimators/means/mean.js";
 import { SERVICE_DOWN } from "../kernel/model.js";
-import { resultsOf, task } from "../kernel/tasks/task.js";
 import type { Pilot } from "../readings/accelerate/pilot.js";
 import { TooManyStates } from "../readings/enumerate/enumerate.js";
 import { Column } from "../readings/simulate/observers/observation.js";
@@ -84,15 +83,10 @@ export function inputUncertainty(
     ...worse.map(({ contender }) => contender),
   ];
   const found = perService.unavailability.mean;
-  const each = (some: readonly Made[], pilot: Pilot | null): Seen[] => {
-    const look = (one: Made) => lookAt({ ...one(), ask: { ...ask, progress: undefined, exact: {} }, pilot });
-    return isWide(asked.design.model) ? inTime(some, ask, (one) => look(one).run()) : [...resultsOf(some.map(look))];
-  };
-  // The pilot of what was asked serves all, as they are much like it.
   const simulated = () =>
     method === "accelerated" && found !== null
-      ? [sure(found), ...each(all.slice(1), runOf(asked).seen)]
-      : each(all, null);
+      ? [sure(found), ...acceleratedAlike(asked, all.slice(1), ask)]
+      : inTime(all, ask, (one) => ordinarily(one(), ask));
   const [now = NONE, good, bad, ...then] = solved(all, ask) ?? simulated();
   return {
     inputUncertainty: good && bad ? spreadOf(now.down, [good.down, bad.down], found) : null,
@@ -155,13 +149,6 @@ function solvedOne({ design: { model } }: Question): number | null {
   }
 }
 
-/** A short simulation of one; an ordinary one without a pilot. */
-const lookAt = task(
-  "presets varied",
-  ({ ask, pilot, ...one }: Question & { ask: Ask; pilot: Pilot | null }): Seen =>
-    pilot ? accelerated(one, ask, pilot) : ordinarily(one, ask),
-);
-
 /**
  * On the same storms each, which makes up for how few there are. Where two replications are more than the work allowed, a single one
  * as long as that: to start so many nodes is work as well.
@@ -191,25 +178,28 @@ const faultsPerSecond = ({ classes }: ClusterSpec): number =>
 const perSecond = (modes: ClusterSpec["classes"][number]["modes"]): number =>
   modes.reduce((sum, { life, parts }) => sum + parts.count / life.mean, 0);
 
-const runOf = ({ scenario, design }: Question, pilot?: Pilot): AcceleratedRun =>
-  new AcceleratedRun(design.model, observationOf(scenario), scenario.seed, undefined, pilot);
-
 /**
- * Outages so rare that they are drawn more often, which the same storms do not do alike. An ordinary simulation says more of one that is
- * so bad that all is seldom well.
+ * Outages so rare that they are drawn more often, which the same storms do not do alike. The pilot of what was asked serves all, as
+ * they are much like it. An ordinary simulation says more of one that is so bad that all is seldom well.
  */
-function accelerated(contender: Question, ask: Ask, pilot: Pilot): Seen {
-  const run = runOf(contender, pilot);
-  let seen = NONE;
-  for (const replications of LOOKS) {
-    const sample = run.until({ replications, precision: PRECISE, maxEvents: Number.POSITIVE_INFINITY, level: LEVEL });
-    const isFirst = replications === LOOKS[0];
-    if ("refused" in sample || (isFirst && isFrequent(sample))) return ordinarily(contender, ask);
-    const { mean, low } = meanDown(sample);
-    seen = { down: mean ?? 0, atLeast: low };
-    if (!isFirst && sample.events >= LOOK.accelerated) break;
-  }
-  return seen;
+function acceleratedAlike(asked: Question, all: readonly Made[], ask: Ask): Seen[] {
+  const begin = ({ scenario, design }: Question, pilot?: Pilot) =>
+    new AcceleratedRun(design.model, observationOf(scenario), scenario.seed, undefined, pilot);
+  const { seen: pilot } = begin(asked);
+  return inTime(all, ask, (one) => {
+    const contender = one();
+    const run = begin(contender, pilot);
+    let seen = NONE;
+    for (const replications of LOOKS) {
+      const sample = run.until({ replications, precision: PRECISE, maxEvents: Number.POSITIVE_INFINITY, level: LEVEL });
+      const isFirst = replications === LOOKS[0];
+      if ("refused" in sample || (isFirst && isFrequent(sample))) return ordinarily(contender, ask);
+      const { mean, low } = meanDown(sample);
+      seen = { down: mean ?? 0, atLeast: low };
+      if (!isFirst && sample.events >= LOOK.accelerated) break;
+    }
+    return seen;
+  });
 }
 
 /** All is so seldom well that an ordinary simulation says as much with less work. */

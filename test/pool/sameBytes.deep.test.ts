@@ -5,16 +5,9 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { check, compare, drill, PLATFORMS, plan, simulate, stack } from "../../src/index.js";
 import { masterKey } from "../../src/kernel/streams.js";
-import { loadCatalogue } from "../../src/library/catalogue.js";
 import { questionFrom } from "../../src/library/given.js";
-import { questionIn } from "../../src/library/question.js";
-import { understood, varied } from "../../src/library/varied.js";
 import { pilot } from "../../src/readings/accelerate/pilot.js";
-import { readScenario } from "../../src/scenario/readScenario.js";
-import { answer } from "../../src/study/answer.js";
 import { playExperiment } from "../../src/study/drill/experiment.js";
-import { inputUncertainty } from "../../src/study/inputUncertainty.js";
-import { DEFAULT_ASK } from "../../src/study/method/ask.js";
 import { OF_ANY_KIND, randomCluster } from "../readings/randomClusters.js";
 import { sameByStrangers } from "./stranger.js";
 
@@ -41,15 +34,6 @@ describe("whoever does its tasks, the same bytes come of", () => {
   it("a run that stops within a block, as it is precise enough, and has prices", async () => {
     const run = () => simulate(file("bench/problem-b"), { downtimeCost: "$50/min" }, { method: "crude" });
     expect(await sameByStrangers(run)).toContain("replications");
-  });
-
-  it.each(["crude", "accelerated"] as const)("what presets leave open of a %s answer", async (method) => {
-    const read = understood(readScenario("{architecture: n+1, nodes: 6}", "s.yaml", loadCatalogue()));
-    const question = questionIn(read);
-    const ask = { ...DEFAULT_ASK, method, replications: 100, mttfEvents: 1000 };
-    const found = answer(question.scenario, question.design, ask);
-    const met = await sameByStrangers(() => inputUncertainty(varied(question, read), found, ask));
-    expect(met).toContain("presets varied");
   });
 
   it("a comparison", async () => {

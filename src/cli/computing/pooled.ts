@@ -26,8 +26,7 @@ export async function pooled(flags: Flags, work: () => Promise<number>, store?: 
     const exit = await withPool(pool, work);
     if (kept) process.stderr.write(printable(`${flags.keep}: ${keptText(kept, pool)}\n`));
     if (queue) say(address, sharedText(queue, pool));
-    if (process.env.HASIM_DEBUG)
-      process.stderr.write(`blocks: ${JSON.stringify({ ...pool.counts, doneHere: [...pool.doneHere] })}\n`);
+    if (process.env.HASIM_DEBUG) process.stderr.write(`blocks: ${JSON.stringify(pool.counts)}\n`);
     return exit;
   } finally {
     await pool.close();

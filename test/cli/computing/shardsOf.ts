@@ -54,8 +54,6 @@ export async function expectAsOneRun(
     const merged = await answerOf(`merge ${Object.keys(parts).reverse().join(" ")} ${output}`, { ...parts, ...beside });
     expect(merged.answer.code, merged.stderr).toBe(code);
     expect(merged.answer).toEqual(one.answer);
-    expect(merged.stderr).toContain(`"elsewhere":0,"stored":${blocks},`);
-    // Presets are varied about the answer, which no shard has.
-    expect(merged.stderr).toMatch(/"doneHere":\[("presets varied")?]/);
+    expect(merged.stderr).toContain(`"here":0,"elsewhere":0,"stored":${blocks},`);
   }
 }
