@@ -7,6 +7,7 @@ const ROUNDS = Number(process.env.ROUNDS ?? 3);
 const CASES = {
   short: "run --arch n+1 --nodes 6",
   run: "run scenarios/bench/problem-b.yaml --method crude --replications 150000",
+  long: "run scenarios/bench/problem-b.yaml --method crude --replications 500000",
   rare: "run --arch n+1 --nodes 6 --method accelerated --replications 15000",
   stack: "run scenarios/bench/ten-services.yaml",
   compare: "compare --arch single,active-passive,n+1 --method crude --replications 30000",
@@ -17,6 +18,7 @@ const CASES = {
   plan: "plan --rto region=15min --third-site false",
   flips: "plan scenarios/decisions/one-similar-service.yaml",
   training: "plan scenarios/decisions/training-job.yaml",
+  thorough: "plan scenarios/decisions/training-job.yaml --thorough",
   large: "plan --state stateless --demand 40000/s --capacity-per-node 1000/s --availability 99.99% --rto zone=5min",
   race: "plan scenarios/bench/six-data-centres.yaml",
 };

@@ -42,6 +42,8 @@ const START_WORK = 16;
 export class Replications {
   /** Have there been as many as the plan asks for? It may be carried further. */
   enough = false;
+  /** Activities so far. */
+  events = 0;
   private readonly watched: Watched;
   private readonly watch: Watch;
   private readonly rows: Rows;
@@ -72,11 +74,6 @@ export class Replications {
     return compensatedSum(rows.column(Column.LEVELS + DOWN)) / (rows.count * observation.horizon) || null;
   }
 
-  /** Activities so far. */
-  get events(): number {
-    return this.rows.events;
-  }
-
   /**
    * Of the newest one: the longest recovery in each whole year of each
    * service, for each class of disruption; seconds, 0 where nothing was down.
@@ -99,13 +96,15 @@ export class Replications {
   advance(pace = this.pace): void {
     const { rows, plan, watched } = this;
     try {
-      rows.add(watched.next(rows.events + START_WORK * rows.count, pace));
+      const row = watched.next(this.events + START_WORK * rows.count, pace);
+      rows.add(row);
+      this.events += row[Column.EVENTS]!;
     } catch (problem) {
       if (!(problem instanceof OutOfTime)) throw problem;
       this.enough = true;
       return;
     }
-    const { count: done, events } = rows;
+    const { done, events } = this;
     if (done >= LEAST && isOver(plan)) {
       this.enough = true;
     } else if (plan.replications !== "auto") {
@@ -155,7 +154,7 @@ export class Replications {
       replications: rows.count,
       observation,
       levelNames: [...model.levels, ...model.causes],
-      events: rows.events,
+      events: this.events,
       column: (index) => rows.column(index),
     };
   }

@@ -1,5 +1,4 @@
 import { withRoom } from "../../kernel/portable.js";
-import { Column } from "../../readings/simulate/observers/observation.js";
 
 const EMPTY = new Float64Array(0);
 /** Rows for which room is made at once. */
@@ -8,7 +7,6 @@ const FEWEST = 64;
 /** A table of numbers that grows by rows and is kept by columns, as it is read. Most columns hold nothing but zeros, and take no room. */
 export class Rows {
   count = 0;
-  events = 0;
   /** Behind the end of each stand zeros. */
   private readonly columns: Float64Array[];
   private zeros = EMPTY;
@@ -25,7 +23,6 @@ export class Rows {
       columns[i]![count] = row[i]!;
     }
     this.count++;
-    this.events += row[Column.EVENTS]!;
   }
 
   /** One column, as it is so far: not to be written to. */

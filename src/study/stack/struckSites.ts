@@ -20,6 +20,7 @@ import { Aftermath, type Followed, rateOf, type Span, type Strike } from "../../
 import { YEAR } from "../../readings/simulate/observers/observation.js";
 import { type Ask, isOver, withPart } from "../method/ask.js";
 import { Blocks } from "../method/blocks.js";
+import { Rows } from "../method/rows.js";
 import { sectionWarnings } from "../warnings.js";
 import type { Combination } from "./combination.js";
 import { forgottenAfter, type LongRun, longestOutage, longRun } from "./longRun.js";
@@ -147,8 +148,8 @@ const blockOf = task("strikes", (striking: Striking, from: number, count: number
 class Struck {
   private readonly columns: ReadonlyMap<string, number>;
   private readonly seconds: number[] = [];
-  private readonly levels: Float64Array[] = [];
-  private readonly rises: Float64Array[] = [];
+  private readonly levels: Rows;
+  private readonly rises: Rows;
   private events = 0;
   private readonly rate: number;
   private readonly blocks: Blocks<readonly Followed[]>;
@@ -161,6 +162,8 @@ class Struck {
     private readonly ask: Ask,
   ) {
     this.columns = new Map(striking.model.levels.map((level, column) => [level, column]));
+    this.levels = new Rows(striking.model.levels.length);
+    this.rises = new Rows(striking.model.levels.length);
     this.rate = rateOf(striking.strikes);
     this.blocks = new Blocks((from, count) => blockOf(striking, from, count));
   }
@@ -197,8 +200,8 @@ class Struck {
     this.ready = this.blocks.after(done, this.events)?.toReversed() ?? this.ready;
     const { seconds, levels, rises, events } = this.ready.pop() ?? aftermathOf(this.striking).followed(done);
     this.seconds.push(seconds);
-    this.levels.push(levels);
-    this.rises.push(rises);
+    this.levels.add(levels);
+    this.rises.add(rises);
     this.events += events;
   }
 
@@ -208,9 +211,8 @@ class Struck {
   }
 
   /** What one strike comes to. */
-  private after(rows: readonly Float64Array[], level: string, unseen: number): Estimate {
-    const column = this.columns.get(level)!;
-    const totals = Float64Array.from(rows, (row) => row[column]!);
+  private after(rows: Rows, level: string, unseen: number): Estimate {
+    const totals = rows.column(this.columns.get(level)!);
     return positiveTotalInterval(totals, 1, bunched(totals), this.ask.level, unseen);
   }
 
