@@ -18,9 +18,9 @@ const CASES = {
   plan: "plan --rto region=15min --third-site false",
   flips: "plan scenarios/decisions/one-similar-service.yaml",
   training: "plan scenarios/decisions/training-job.yaml",
-  thorough: "plan scenarios/decisions/training-job.yaml --thorough",
   large: "plan --state stateless --demand 40000/s --capacity-per-node 1000/s --availability 99.99% --rto zone=5min",
   race: "plan scenarios/bench/six-data-centres.yaml",
+  thorough: "plan scenarios/decisions/training-job.yaml --thorough",
 };
 
 /** What stands before the command, and its workers. One thread is not one core: Node compiles and collects on the others. */
