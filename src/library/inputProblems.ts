@@ -16,13 +16,14 @@ export function problemsIn(error: unknown): readonly Problem[] {
 /** What each of several that know nothing of one another finds. @throws InputProblems with the problems of all. */
 export function eachOf<Found extends unknown[]>(...finds: { [I in keyof Found]: () => Found[I] }): Found {
   const problems: Problem[] = [];
-  const found = finds.map((find) => {
+  const found: unknown[] = [];
+  for (const find of finds) {
     try {
-      return find();
+      found.push(find());
     } catch (error) {
-      return problems.push(...problemsIn(error));
+      problems.push(...problemsIn(error));
     }
-  });
+  }
   if (problems.length > 0) throw new InputProblems(problems);
   return found as Found;
 }

@@ -58,9 +58,10 @@ export class Dispatcher implements Pool {
   }
 
   advanced(work: object, share: number | null): void {
-    const first = this.works.get(work);
-    if (!first) return void this.works.set(work, { since: performance.now(), share: share ?? 0 });
-    const lasted = performance.now() - first.since;
+    const now = performance.now();
+    const first = this.works.get(work) ?? { since: now, share: share ?? 0 };
+    this.works.set(work, first);
+    const lasted = now - first.since;
     if (lasted <= PACE || (share !== null && share <= first.share)) return;
     const times = share === null ? OPEN_ENDED : (1 - share) / (share - first.share);
     this.foreseen = Math.max(this.foreseen, lasted * times);

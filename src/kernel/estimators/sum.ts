@@ -17,13 +17,7 @@ export function compensatedSum(values: ArrayLike<number>): number {
 
 /** The same of the squares of their distances from a centre. */
 export function squaresAbout(centre: number, values: ArrayLike<number>): number {
-  let sum = 0;
-  let lost = 0;
-  for (let i = 0; i < values.length; i++) {
-    const square = (values[i] - centre) * (values[i] - centre);
-    const next = sum + square;
-    lost += sum >= square ? sum - next + square : square - next + sum;
-    sum = next;
-  }
-  return Number.isFinite(sum) ? sum + lost : sum;
+  const squares = new Float64Array(values.length);
+  for (let i = 0; i < values.length; i++) squares[i] = (values[i] - centre) * (values[i] - centre);
+  return compensatedSum(squares);
 }

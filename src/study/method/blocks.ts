@@ -2,7 +2,7 @@ import { type Begun, pool, type Task } from "../../kernel/tasks/task.js";
 
 /** Activities of a block: enough to be worth sending, and few enough to be lost. */
 const WORK = { least: 20_000, most: 1_000_000 } as const;
-/** Between these a block is a small share of what was before it: the last one is what a run does alone, or in vain. */
+/** Between these a block is a small share of what was before it: the last one is what a run waits for, or does in vain. */
 const SHARE = 1 / 20;
 
 /** A block, and the replication before which it ends. */
@@ -13,7 +13,7 @@ interface Cut<Block> {
 
 /**
  * The replications of a run, cut into blocks for the pool. The first ones are made alone and show how much work one is; the cuts follow
- * from that and nothing else, so that what was kept of a run fits any other of the same model and seed.
+ * from that and from where the run ends, so that all but the last block that was kept of it fit any other of the same model and seed.
  */
 export class Blocks<Block> {
   /** Replications that may be wanted; +Infinity where the run will stop by itself. The last block ends there. */
