@@ -20,6 +20,22 @@ export function jumpsOf(chain: Transitions): Jumps {
   return { rate, staying: leaving.map((one) => 1 - one / rate), taking: chain.rate.map((one) => one / rate) };
 }
 
+/** Where one jump leads from some chances. The chain is `reversed`, with `taking` for its rates. */
+export function jump(
+  { firstEdge, target: source, rate: taking }: Transitions,
+  staying: Float64Array,
+  from: Float64Array,
+): Float64Array {
+  const to = new Float64Array(staying.length);
+  for (let s = 0; s < to.length; s++) {
+    let sum = from[s]! * staying[s]!;
+    const end = firstEdge[s + 1]!;
+    for (let e = firstEdge[s]!; e < end; e++) sum += from[source[e]!]! * taking[e]!;
+    to[s] = sum;
+  }
+  return to;
+}
+
 /** A little above the largest rate at which a state is left. */
 export const jumpRate = (leaving: Float64Array): number => 1.02 * leaving.reduce((most, one) => Math.max(most, one), 0);
 

@@ -1,6 +1,6 @@
-import type { Transitions } from "../enumerate/chain.js";
+import { reversed, type Transitions } from "../enumerate/chain.js";
 import { dot, type Elapsed } from "./elapsed.js";
-import { type Jumps, jumpsOf, normalised, poisson } from "./jumps.js";
+import { type Jumps, jump, jumpsOf, normalised, poisson } from "./jumps.js";
 
 /**
  * Follows a chain by the matrix of a step of at most one jump, which is squared until the step is the whole time, each row
@@ -36,7 +36,7 @@ function oneStep(chain: Transitions, jumps: Jumps, time: number, rewards: readon
   const n = chain.states;
   const { at, above } = poisson(jumps.rate * time);
   const once = jumpMatrix(chain, jumps);
-  const targets = once.map((row) => Int32Array.from(row.keys()).filter((t) => row[t] !== 0));
+  const into = reversed({ ...chain, rate: jumps.taking });
   const matrix = zeros(n);
   let power = identity(n);
   const gained = rewards.map(() => new Float64Array(n));
@@ -47,7 +47,7 @@ function oneStep(chain: Transitions, jumps: Jumps, time: number, rewards: readon
       for (let s = 0; s < n; s++) gain[s]! += (above[k]! / jumps.rate) * seen[r]![s]!;
       seen[r] = Float64Array.from(once, (row) => dot(row, seen[r]!));
     }
-    power = power.map((row) => afterJump(row, once, targets));
+    power = power.map((row) => jump(into, jumps.staying, row));
   }
   return { matrix, gained };
 }
@@ -74,16 +74,6 @@ function addScaled(into: Float64Array[], rows: Float64Array[], factor: number): 
     const sum = into[s]!;
     for (let t = 0; t < row.length; t++) sum[t]! += factor * row[t]!;
   }
-}
-
-/** A row times a matrix of which each row is 0 but for a few targets. */
-function afterJump(row: Float64Array, once: readonly Float64Array[], targets: readonly Int32Array[]): Float64Array {
-  const out = new Float64Array(row.length);
-  for (let s = 0; s < row.length; s++) {
-    const [chances, to] = [once[s]!, targets[s]!];
-    for (let i = 0; i < to.length; i++) out[to[i]!]! += row[s]! * chances[to[i]!]!;
-  }
-  return out;
 }
 
 /** A row times a matrix, four rows of that at a time: to load and store the sums takes longer than to add. */

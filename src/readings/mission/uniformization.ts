@@ -1,6 +1,6 @@
 import { reversed, type Transitions } from "../enumerate/chain.js";
 import { dot, type Elapsed } from "./elapsed.js";
-import { jumpsOf, normalised, poisson } from "./jumps.js";
+import { jump, jumpsOf, normalised, poisson } from "./jumps.js";
 
 /** Jumps taken together: the more, the fewer are looked at in vain; e⁻⁵¹² is not yet too small. */
 const JUMPS_A_STEP = 512;
@@ -25,15 +25,4 @@ export function byUniformization(chain: Transitions, time: number, rewards: read
     now = normalised(next);
   }
   return { gained, chances: now };
-}
-
-function jump({ firstEdge, target: source, rate: taking }: Transitions, staying: Float64Array, from: Float64Array) {
-  const to = new Float64Array(staying.length);
-  for (let s = 0; s < to.length; s++) {
-    let sum = from[s]! * staying[s]!;
-    const end = firstEdge[s + 1]!;
-    for (let e = firstEdge[s]!; e < end; e++) sum += from[source[e]!]! * taking[e]!;
-    to[s] = sum;
-  }
-  return to;
 }
