@@ -77,6 +77,7 @@ const REASONS: Readonly<Record<string, string>> = {
   EROFS: "its disk is read-only",
   ENOENT: "its folder does not exist",
   EISDIR: "it is a folder",
+  ENOTDIR: "a file stands where a folder should",
   EFBIG: "it would be too large",
   ELOOP: "it is a link that leads to itself",
 };
