@@ -135,8 +135,9 @@ const QUICK_START = {
         .replace("new Intl.Segmenter()", "{ segment: (text) => new Intl.Segmenter().segment(text) }");
     },
   },
-  // A script that comes from a cache cannot import: `compiled.ts` does it.
-  renderChunk: (code) => code.replaceAll(/\bimport\((?=")/g, "importPackage("),
+  // A script that comes from a cache cannot import: `compiled.ts` does it. Nor is zod to compile schemas that are used once or twice.
+  renderChunk: (code) =>
+    code.replaceAll(/\bimport\((?=")/g, "importPackage(").replaceAll("globalConfig.jitless", "true"),
 };
 
 /** One classic script for a browser, with the presets in it. The folders of the packages that it holds are added to `packages`. */

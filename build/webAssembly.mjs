@@ -14,7 +14,7 @@ const OPTIONS = "--runtime stub --debug --noAssert --uncheckedBehavior always --
  */
 const SELDOM = `
   __alloc __realloc #push #indexOf withRoom* maths/scaled Stream#*Outside KeyedStreams#reseed Agenda#grow Agenda#insertFront
-  Bins#open bins/refuse bins/addToLeast Timers#name Timers#leave Timers#endImmediate
+  Batch#counted Bins#open bins/refuse bins/addToLeast Timers#name Timers#leave Timers#endImmediate
   Runner#reset Runner#learn Runner#measured Runner#sampled Runner#aged Sums#finish Sums#follow Sums#goesOn Sums#account Sums#chargeYears
   Paths*#violated Paths*#yearViolated Paths*#dataLost Paths*#heardSeldom`;
 
@@ -33,7 +33,7 @@ const translated = (text) =>
       const each = names.replace(/,(\s*)$/, "$1").replaceAll(/\w+/g, (name) => `${name} = ${of}.${name}`);
       return `const${each}${space};`;
     })
-    .replaceAll("export class ", "@unmanaged $&")
+    .replaceAll(/^(export )?class /gm, "@unmanaged $&")
     .replaceAll("export interface ", "@unmanaged export declare class ")
     .replaceAll(/new (Int32|Float64)Array\(/g, (_, kind) => `new Numbers<${kind === "Int32" ? "i32" : "f64"}>(`)
     .replace(/import \{(?=[^}]*\} from "[^"]*\/portable")/, "$& Numbers, Float64Array, Int32Array,");

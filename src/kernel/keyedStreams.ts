@@ -8,14 +8,17 @@ export function mix(h: int): int {
   return h ^ (h >>> 16);
 }
 
+class Keyed extends Stream {
+  /** The turn in which it was last seeded. */
+  seededAt: int = 0;
+}
+
 /** Stands where a stream has not been drawn from yet. */
-const UNUSED = new Stream();
+const UNUSED = new Keyed();
 
 /** Random streams by number. What one gives in a replication depends on the master key, the replication and its own hash alone. */
 export class KeyedStreams {
-  private readonly streams: Stream[] = [];
-  /** The value of `turn` at which stream i was last seeded. */
-  private readonly seededAt: Int32Array;
+  private readonly streams: Keyed[] = [];
   private turn: int = 1;
   private low: int = 0;
   private high: int = 0;
@@ -25,9 +28,8 @@ export class KeyedStreams {
     readonly master: Int32Array,
     readonly hashes: Int32Array,
   ) {
-    this.seededAt = new Int32Array(hashes.length >> 1);
     // Of thousands of streams most are never drawn from.
-    for (let i = 0; i < this.seededAt.length; i++) this.streams.push(UNUSED);
+    for (let i = 0; i < hashes.length >> 1; i++) this.streams.push(UNUSED);
   }
 
   /** Moves every stream to the start of replication r, an integer from 0 to 2^53 - 1. Costs the same for any number. */
@@ -39,14 +41,14 @@ export class KeyedStreams {
 
   /** Stream i in the present replication (0 before the first call of `replication`). */
   of(i: int): Stream {
-    if (this.seededAt[i] !== this.turn) this.reseed(i);
-    return this.streams[i];
+    const stream = this.streams[i];
+    return stream.seededAt === this.turn ? stream : this.reseed(i);
   }
 
   /** Stream i, for who tells it where it stands in the present replication. */
   protected unseeded(i: int): Stream {
-    if (this.streams[i] === UNUSED) this.streams[i] = new Stream();
-    this.seededAt[i] = this.turn;
+    if (this.streams[i] === UNUSED) this.streams[i] = new Keyed();
+    this.streams[i].seededAt = this.turn;
     return this.streams[i];
   }
 
@@ -54,7 +56,7 @@ export class KeyedStreams {
    * Master, name and replication through two rounds of MurmurHash3-like mixing. Every step can be undone, so under one
    * master no two pairs (name hash, replication) share a state.
    */
-  private reseed(i: int): void {
+  private reseed(i: int): Stream {
     const stream = this.unseeded(i);
     const { master, hashes } = this;
     let a = master[0] ^ hashes[2 * i];
@@ -69,5 +71,6 @@ export class KeyedStreams {
       a = mix(a + b + c + d + 0x9e3779b9);
     }
     stream.seed((a + b) | 0, (b + c) | 0, (c + d) | 0, d);
+    return stream;
   }
 }

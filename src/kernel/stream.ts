@@ -27,22 +27,16 @@ export class Stream {
   private b: int = 0;
   private c: int = 0;
   private counter: int = 0;
+  /** The second word of `pair`. */
+  private low: int = 0;
 
   /** Starts the stream anew from 128 bits, given as four 32-bit integers. */
   seed(a: int, b: int, c: int, d: int): void {
-    let counter = d | 0;
-    // Twelve times `bits`, without a walk through memory.
-    for (let i = 0; i < 12; i++) {
-      const out = (a + b + counter) | 0;
-      counter = (counter + 1) | 0;
-      a = b ^ (b >>> 9);
-      b = (c + (c << 3)) | 0;
-      c = (((c << 21) | (c >>> 11)) + out) | 0;
-    }
     this.a = a;
     this.b = b;
     this.c = c;
-    this.counter = counter;
+    this.counter = d | 0;
+    for (let i = 0; i < 6; i++) this.pair();
   }
 
   /** Writes where the stream stands into four integers from `at` on. */
@@ -61,33 +55,43 @@ export class Stream {
     this.counter = from[at + 3];
   }
 
-  /** 32 random bits as a signed integer. */
-  private bits(): int {
+  /** An integer uniform on 0 … 2^32 - 1. */
+  uint32(): number {
     const { b, c, counter } = this;
     const out = (this.a + b + counter) | 0;
     this.counter = (counter + 1) | 0;
     this.a = b ^ (b >>> 9);
     this.b = (c + (c << 3)) | 0;
     this.c = (((c << 21) | (c >>> 11)) + out) | 0;
-    return out;
+    return unsigned(out);
   }
 
-  /** An integer uniform on 0 … 2^32 - 1. */
-  uint32(): number {
-    return unsigned(this.bits());
+  /** Two of them as signed integers, without a walk through memory in between: gives the first, and leaves the second in `low`. */
+  private pair(): int {
+    const { b, c, counter } = this;
+    const high = (this.a + b + counter) | 0;
+    const nextB = (c + (c << 3)) | 0;
+    const nextC = (((c << 21) | (c >>> 11)) + high) | 0;
+    const low = ((b ^ (b >>> 9)) + nextB + counter + 1) | 0;
+    this.counter = (counter + 2) | 0;
+    this.a = nextB ^ (nextB >>> 9);
+    this.b = (nextC + (nextC << 3)) | 0;
+    this.c = (((nextC << 21) | (nextC >>> 11)) + low) | 0;
+    this.low = low;
+    return high;
   }
 
   /** Uniform on the open interval (0, 1): the odd multiples of 2^-53, symmetric about one half. */
   uniform(): number {
-    const high: number = this.bits() >>> 6;
-    const low: number = this.bits() >>> 6;
+    const high: number = this.pair() >>> 6;
+    const low: number = this.low >>> 6;
     return (high * 67108864 + low + 0.5) * UNIFORM_STEP;
   }
 
   /** Exponential with mean 1, always > 0. */
   exponential(): number {
-    const high = unsigned(this.bits());
-    const low = this.bits();
+    const high = unsigned(this.pair());
+    const { low } = this;
     const i = low & 255;
     const x = (high + ((low >>> 8) * STEP + HALF_STEP)) * EXPONENTIAL_SCALE[i];
     return x < EXPONENTIAL_INNER[i] ? x : +this.exponentialOutside(i, x);
@@ -95,8 +99,8 @@ export class Stream {
 
   /** Normal with mean 0 and standard deviation 1. */
   normal(): number {
-    const high: number = this.bits();
-    const low = this.bits();
+    const high: number = this.pair();
+    const { low } = this;
     const i = low & 255;
     const x = (high + ((low >>> 8) * STEP + HALF_STEP)) * NORMAL_SCALE[i];
     return Math.abs(x) < NORMAL_INNER[i] ? x : +this.normalOutside(i, x);

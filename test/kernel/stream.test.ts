@@ -63,6 +63,9 @@ describe("a stream", () => {
     drawn(12, next);
     const stream = seeded();
     expect(drawn(1000, () => stream.uint32())).toEqual(drawn(1000, next));
+    // A uniform draw takes two words at once, and 26 bits of each.
+    const uniform = () => ((next() >>> 6) * 2 ** 26 + (next() >>> 6) + 0.5) / 2 ** 52;
+    expect(drawn(1000, () => stream.uniform())).toEqual(drawn(1000, uniform));
   });
 
   it("keeps its golden numbers", () => {
@@ -99,10 +102,14 @@ describe("a stream", () => {
     expect(Math.min(...sample.slice(0, 50_000))).toBeGreaterThan(0);
     expect(Math.max(...sample.slice(0, 50_000))).toBeLessThan(1);
     expect(kolmogorov(sample, (x) => x)).toBeLessThan(2.23);
-    const all = new Stream();
-    const bits = (word: number) => Object.defineProperty(all, "bits", { value: () => word, configurable: true });
-    expect([bits(0), all.uniform()][1]).toBe(2 ** -53);
-    expect([bits(-1), all.uniform()][1]).toBe(1 - 2 ** -53);
+    const from = (...state) => {
+      const stream = new Stream();
+      stream.load(Int32Array.from(state), 0);
+      return stream.uniform();
+    };
+    // The next two words are 0 and 1, or both all ones.
+    expect(from(0, 0, 0, 0)).toBe(2 ** -53);
+    expect(from(1, 0, 0, -2)).toBe(1 - 2 ** -53);
   });
 
   it("draws exponentials: body, mean, variance and tail", () => {

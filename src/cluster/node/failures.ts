@@ -133,7 +133,7 @@ function renewParts(own: Failures, node: NodeId, fault: FaultId): void {
   const { firstPart, parts } = own.cluster;
   for (let part = firstPart[node]!; part < firstPart[node + 1]!; part++) {
     if (parts[part]!.fault !== fault || own.nodes.failed[part] === 0) continue;
-    own.swap.cancel(part);
+    cancelSwap(own, part);
     renewPart(own, part);
   }
 }
@@ -143,10 +143,15 @@ function renewAll(own: Failures, node: NodeId, only?: FaultId): void {
   const { firstPart, parts } = own.cluster;
   for (let part = firstPart[node]!; part < firstPart[node + 1]!; part++) {
     if (only !== undefined && parts[part]!.fault !== only) continue;
-    own.swap.cancel(part);
+    cancelSwap(own, part);
     own.fail.cancel(part);
     renewPart(own, part);
   }
+}
+
+/** The only part of a mode is never swapped: its node fails with it. */
+function cancelSwap({ cluster, swap }: Failures, part: PartId): void {
+  if (cluster.parts[part]!.mode.parts.count > 1) swap.cancel(part);
 }
 
 function workingParts({ cluster, nodes }: Failures, node: NodeId, fault: FaultId): number {

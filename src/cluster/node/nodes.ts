@@ -99,10 +99,10 @@ export function suspendAll(nodes: LiveNodes, suspended: 0 | 1): void {
   for (let node = 0; node < nodes.cluster.nodes; node++) ageAt(nodes, node, ageingSpeed(nodes, node));
 }
 
-/** The failure clocks of a node age at this speed from now on. */
-export function ageAt({ cluster, fail }: LiveNodes, node: NodeId, speed: number): void {
+/** The failure clocks of a node age at this speed from now on. A part that has failed has none. */
+export function ageAt({ cluster, fail, failed }: LiveNodes, node: NodeId, speed: number): void {
   const end = cluster.firstPart[node + 1]!;
-  for (let part = cluster.firstPart[node]!; part < end; part++) fail.scale(part, speed);
+  for (let part = cluster.firstPart[node]!; part < end; part++) if (failed[part] === 0) fail.scale(part, speed);
 }
 
 /** How worn a node is: its failed parts, those of later modes a little more. */

@@ -1,15 +1,15 @@
 /**
  * The sum of the numbers in the order given, with Neumaier's compensation: the error does not grow with their count.
- * Source: A. Neumaier, ZAMM 54, 1974.
+ * Source: A. Neumaier, ZAMM 54, 1974; what an addition loses, without a comparison: D. E. Knuth, TAOCP 2, 4.2.2.
  */
 export function compensatedSum(values: ArrayLike<number>): number {
   let sum = 0;
   let lost = 0;
   for (let i = 0; i < values.length; i++) {
     const value = values[i];
-    if (value === 0) continue;
     const next = sum + value;
-    lost += Math.abs(sum) >= Math.abs(value) ? sum - next + value : value - next + sum;
+    const added = next - sum;
+    lost += sum - (next - added) + (value - added);
     sum = next;
   }
   return Number.isFinite(sum) ? sum + lost : sum;

@@ -65,7 +65,7 @@ export class Simulation<W extends World = World> extends Timers implements Decla
    * has happened then.
    */
   interrupt(at: number, say: (declare: Declare) => void): void {
-    if (this.due < Number.POSITIVE_INFINITY) this.book(this.next, this.next.stamp);
+    if (this.due < Number.POSITIVE_INFINITY) this.book(this.next, this.next.stamp, this.next.due);
     this.now = at;
     say(this);
     this.settle();
@@ -132,8 +132,9 @@ export class Simulation<W extends World = World> extends Timers implements Decla
     else this.streams.moveTo(from.streams);
     for (const { id, stamp, left, since, speed } of from.timed) {
       this.now = since;
-      this.wind(this.timerOf(id), left, speed);
-      this.book(this.timerOf(id), stamp);
+      const timer = this.timerOf(id);
+      this.wind(timer, left, speed);
+      this.book(timer, stamp, timer.due);
     }
     this.now = from.now;
     this.events = from.events;

@@ -91,7 +91,8 @@ export class Timers {
 
   protected startTimed(timer: Timer, life: number, speed: number): void {
     this.wind(timer, life, speed);
-    this.book(timer, ++this.sequence);
+    // What has just been written is not read back where that can be helped: a processor waits for it.
+    this.book(timer, ++this.sequence, speed === 1 ? this.now + life : timer.due);
   }
 
   protected wind(timer: Timer, life: number, speed: number): void {
@@ -148,8 +149,7 @@ export class Timers {
    * does as well, as `lookAhead` then puts in the right one: a life that stands still for the seconds of a restart, again and again, costs
    * no walk through the agenda.
    */
-  protected book(timer: Timer, stamp: int): void {
-    const { due } = timer;
+  protected book(timer: Timer, stamp: int, due: number): void {
     timer.stamp = stamp;
     if (timer.entryTime <= due) return;
     timer.entry = stamp;
@@ -173,7 +173,7 @@ export class Timers {
         return;
       }
       // It has been put off since, or cancelled.
-      if (timer.stamp !== 0) this.book(timer, timer.stamp);
+      if (timer.stamp !== 0) this.book(timer, timer.stamp, timer.due);
     }
     this.due = Number.POSITIVE_INFINITY;
   }

@@ -1,7 +1,8 @@
 // All that the engine offers. WebAssembly takes and gives bare numbers: there an object is its address, and a host is whom `engine.ts` has named.
-import { BINS, type Bins, PACKED } from "../../../kernel/estimators/durations/bins.js";
+import { BINS, PACKED } from "../../../kernel/estimators/durations/bins.js";
 import type { int } from "../../../kernel/portable.js";
 import { type Bill, Paths } from "../observers/paths.js";
+import type { Batch } from "./batch.js";
 import { type Host, Runner } from "./runner.js";
 import { type Accounts, Sums } from "./sums.js";
 
@@ -53,7 +54,7 @@ export function newSums(
   fromDisruption: boolean,
 ): Sums {
   const row = new Float64Array(width);
-  const paths = new Paths<Bins>(row, services, marked, members, horizon, years, fromDisruption);
+  const paths = new Paths<Batch>(row, services, marked, members, horizon, years, fromDisruption);
   return new Sums(runner, paths, row, horizon, years);
 }
 
@@ -84,7 +85,7 @@ const OCTAVE = new Float64Array(BINS * PACKED);
 
 /** Takes the n-th octave out of some durations, and packs it into `octave()`. @returns where it ends there; −1: there are no more. */
 export function drain(sums: Sums, which: int, n: int): int {
-  const bins = sums.paths.durations[which];
+  const bins = sums.paths.durations[which].counted();
   if (n >= bins.opened.length) return -1;
   const end = bins.pack(bins.opened[n], OCTAVE, 0);
   if (end > 0) bins.empty(bins.opened[n]);

@@ -1,10 +1,10 @@
-import type { Bins } from "../../../kernel/estimators/durations/bins.js";
 import { KeyedStreams } from "../../../kernel/keyedStreams.js";
 import { exp } from "../../../kernel/maths.js";
 import { type int, truncated } from "../../../kernel/portable.js";
 import { branchAt } from "../branchAt.js";
 import type { Paths } from "../observers/paths.js";
 import { Timer, Timers } from "../timers.js";
+import type { Batch } from "./batch.js";
 import { Draft } from "./draft.js";
 import { type Choice, type Deed, State } from "./scripts.js";
 import { NEW, UNKNOWN, Verb } from "./terms.js";
@@ -41,7 +41,7 @@ export class Runner extends Timers {
   readonly draft: Draft = new Draft();
   readonly position: Int32Array = new Int32Array(4);
 
-  private paths: Paths<Bins> | null = null;
+  private paths: Paths<Batch> | null = null;
   /** Are clocks that start now of any age? */
   private ofAllAges: boolean = false;
   /** Activities of the replications before this one. */
@@ -74,7 +74,7 @@ export class Runner extends Timers {
   }
 
   /** The next step begins a replication, with everything new or with clocks of all ages; it is not counted as an activity. */
-  reset(replication: number, ofAllAges: boolean, paths: Paths<Bins>): void {
+  reset(replication: number, ofAllAges: boolean, paths: Paths<Batch>): void {
     this.earlier += this.events;
     this.clear();
     this.streams.replication(replication);

@@ -1,7 +1,7 @@
-import { Bins } from "../../../kernel/estimators/durations/bins.js";
 import type { int } from "../../../kernel/portable.js";
 import { Collected, Column, YEAR } from "../observers/observation.js";
 import type { Paths } from "../observers/paths.js";
+import { Batch } from "./batch.js";
 import type { Runner } from "./runner.js";
 import type { Worth } from "./worth.js";
 
@@ -52,7 +52,7 @@ export class Sums {
 
   constructor(
     readonly runner: Runner,
-    readonly paths: Paths<Bins>,
+    readonly paths: Paths<Batch>,
     readonly row: Float64Array,
     private readonly horizon: number,
     private readonly years: int,
@@ -62,7 +62,7 @@ export class Sums {
 
   /** From now on durations are collected. */
   collect(): void {
-    for (let which = 0; which <= YEARLY; which++) this.paths.durations.push(new Bins());
+    for (let which = 0; which <= YEARLY; which++) this.paths.durations.push(new Batch());
   }
 
   /** A replication begins, whose long run begins at `from`. */
