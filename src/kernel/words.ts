@@ -52,7 +52,7 @@ export class Words {
     const word = this.count++;
     const at = this.ends[word]!;
     this.letters = withRoom(this.letters, at + to - from);
-    for (let i = from; i < to; i++) this.letters[at + i - from] = source[i]!;
+    this.letters.set(source.subarray(from, to), at);
     this.ends = withRoom(this.ends, word + 2);
     this.ends[word + 1] = at + to - from;
     this.hashes = withRoom(this.hashes, word + 1);

@@ -11,7 +11,7 @@ import { type Begun, pool, task } from "../../kernel/tasks/task.js";
 import { TooManyStates } from "../../readings/enumerate/enumerate.js";
 import type { Question } from "../../study/answer.js";
 import { goesByAge } from "../../study/method/warmup.js";
-import { worthTrying } from "../../study/method/wide.js";
+import { fewestStates, worthTrying } from "../../study/method/wide.js";
 import { accountsOf } from "../../study/work/accounts.js";
 import type { Candidate } from "../market/candidates.js";
 import { areFew, rareFigures } from "./rarely.js";
@@ -19,9 +19,6 @@ import { AVAILABILITY_LOOK, Years } from "./years.js";
 
 /** Larger chains are simulated: solving them would take longer. */
 const MOST_STATES = 3_000;
-
-/** Nodes of which the chain is most likely larger: others simulate them while that is found out. */
-const MANY = 20;
 
 const CAUSES = [undefined, ...COUNTED];
 const CLASSES = [undefined, ...DISRUPTION_CLASSES];
@@ -92,7 +89,6 @@ export class Solver {
       if (!this.isWorthSolving(one)) this.simulate(one);
       // One of a shape tells whether the others are worth it.
       else if (this.fits.get(shape) || !shapes.has(shape)) this.solve(one);
-      if (!this.fits.has(shape) && one.nodes >= MANY) this.simulating(this.subjectOf(one));
       shapes.add(shape);
     }
   }
@@ -114,7 +110,8 @@ export class Solver {
   }
 
   private isWorthSolving(candidate: Candidate): boolean {
-    return !goesByAge(candidate.scenario.spec) && this.fits.get(shapeOf(candidate)) !== false;
+    if (goesByAge(candidate.scenario.spec) || fewestStates(candidate.design.model) > MOST_STATES) return false;
+    return this.fits.get(shapeOf(candidate)) !== false;
   }
 
   private subjectOf({ id, scenario, design }: Candidate): Subject {

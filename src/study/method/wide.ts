@@ -8,7 +8,8 @@ const HANDFUL = 4;
 export const isWide = ({ layout }: Model): boolean => layout.size > WIDE;
 
 /** Up to how many states a chain is worth a try, where a narrow world may have `most`. */
-export const worthTrying = (model: Model, most: number): number => (isWide(model) ? HANDFUL : most);
+export const worthTrying = (model: Model, most: number): number =>
+  isWide(model) || fewestStates(model) > most ? HANDFUL : most;
 
 /** No cluster has fewer states: with hundreds of nodes it need not be tried. */
 const FEWEST_STATES = 8;
