@@ -25,9 +25,9 @@ export class Words {
     return this.table[this.placeOf(hashed(source, from, to), source, from, to)]!;
   }
 
-  /** Writes the letters of a word. */
-  write(word: number, into: Int32Array): void {
-    into.set(this.letters.subarray(this.ends[word], this.ends[word + 1]));
+  /** Not to be written to. */
+  lettersOf(word: number): Int32Array {
+    return this.letters.subarray(this.ends[word], this.ends[word + 1]);
   }
 
   /** Where a word stands in the table, or would. */
@@ -52,7 +52,7 @@ export class Words {
     const word = this.count++;
     const at = this.ends[word]!;
     this.letters = withRoom(this.letters, at + to - from);
-    this.letters.set(source.subarray(from, to), at);
+    for (let i = from; i < to; i++) this.letters[at + i - from] = source[i]!;
     this.ends = withRoom(this.ends, word + 2);
     this.ends[word + 1] = at + to - from;
     this.hashes = withRoom(this.hashes, word + 1);

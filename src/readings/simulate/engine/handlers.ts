@@ -28,7 +28,6 @@ export class Handlers implements Host, Declare {
   private readonly position: Shared<Int32Array>;
   private readonly numbering: Numbering;
   private readonly world: World;
-  private readonly newCells: Int32Array;
   private readonly memo: Memo;
   /** The state that the cells are in, where that has a number. */
   private loaded = UNKNOWN;
@@ -51,7 +50,6 @@ export class Handlers implements Host, Declare {
     this.calls = calls;
     this.numbering = numberingOf(model);
     this.world = model.newWorld();
-    this.newCells = this.world.cells.slice();
     this.group = renumbering?.group ?? -1;
     this.marks = renumbering?.marks ?? [];
     const { activities, streams } = this.numbering;
@@ -75,7 +73,10 @@ export class Handlers implements Host, Declare {
     const { model, world, memo, numbering } = this;
     const pays = memo.pays(events);
     this.isKept = pays && state !== UNKNOWN;
-    if (this.isKept) this.calls.keep(this.runner);
+    if (this.isKept) {
+      this.calls.keep(this.runner);
+      memo.keep(state, activity);
+    }
     this.load(state);
     this.loaded = UNKNOWN;
     if (state === NEW) model.begin(world, this);
@@ -158,8 +159,7 @@ export class Handlers implements Host, Declare {
 
   private load(state: number): void {
     if (state === this.loaded || state === UNKNOWN) return;
-    if (state === NEW) this.world.cells.set(this.newCells);
-    else this.memo.load(state);
+    this.memo.load(state);
     this.loaded = state;
   }
 
