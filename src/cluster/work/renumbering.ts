@@ -2,16 +2,21 @@ import type { Renumbering } from "../../kernel/model.js";
 import type { Layout } from "../../kernel/world.js";
 import type { Cluster } from "../cluster.js";
 import type { ClusterWorld } from "../clusterWorld.js";
-import { Mark } from "../vocabulary.js";
+import { Mark, Role } from "../vocabulary.js";
 
 /** With more nodes a cluster has too many states to remember however its slots are numbered. */
-const MOST_NODES = 20;
+const MOST_NODES = 350;
+/** With more it is too much work at every failure, and is done only when the nodes that served at first do so again. */
+const ALWAYS = 20;
 
 /**
  * Slots get their numbers in the order of the nodes that hold them, and tickets begin anew when nobody waits: five services on six nodes
  * are well in 6 ways then, not in 720 times any number. Undefined where that would not help.
  */
-export function renumberingOf({ nodes }: Cluster, { groups }: Layout): Renumbering<ClusterWorld> | undefined {
+export function renumberingOf(
+  { nodes, plant: { slots } }: Cluster,
+  { groups }: Layout,
+): Renumbering<ClusterWorld> | undefined {
   if (nodes > MOST_NODES) return undefined;
   const ranks = groups.flatMap(({ fields, size }) =>
     fields.flatMap(({ role, at }) => (role === "rank" ? Array.from({ length: size }, (_, i) => at + i) : [])),
@@ -37,7 +42,8 @@ export function renumberingOf({ nodes }: Cluster, { groups }: Layout): Renumberi
   return {
     group,
     marks: [Mark.LOST, Mark.DECLARED, Mark.RESTORED],
-    tidy({ cells, nodes: { slotOf }, work: { tickets } }, told) {
+    tidy({ cells, nodes: { slotOf, slotsIn }, work: { tickets } }, told) {
+      if (nodes > ALWAYS && (slotsIn[Role.ACTIVE]! < slots || holdsAny(slotOf, slots))) return;
       if (tickets[0]! > 0 && ranks.every((at) => cells[at] === 0)) tickets[0] = 0;
       for (let node = 0, next = 0; node < nodes; node++) {
         const slot = slotOf[node]!;
@@ -50,4 +56,10 @@ export function renumberingOf({ nodes }: Cluster, { groups }: Layout): Renumberi
       }
     },
   };
+}
+
+/** Has one of the nodes from this one on a slot? */
+function holdsAny(slotOf: Int32Array, from: number): boolean {
+  for (let node = from; node < slotOf.length; node++) if (slotOf[node]! >= 0) return true;
+  return false;
 }

@@ -6,6 +6,7 @@ import { ARCHITECTURES } from "../../../src/architectures/registry.js";
 import { questionOf } from "../../../src/cli/question.js";
 import { DOWN, type Model } from "../../../src/kernel/model.js";
 import { masterKey } from "../../../src/kernel/streams.js";
+import { questionFrom } from "../../../src/library/given.js";
 import { engineFor, scripted } from "../../../src/readings/simulate/engine/engine.js";
 import { Handlers } from "../../../src/readings/simulate/engine/handlers.js";
 import { UNKNOWN } from "../../../src/readings/simulate/engine/terms.js";
@@ -61,6 +62,18 @@ function asked(file: string, flags = {}): [Model, () => Observation] {
   return [design.model, () => accountedFor(scenario, design)];
 }
 
+function written(text: string): [Model, () => Observation] {
+  const { scenario, design } = questionFrom(text, {});
+  return [design.model, () => accountedFor(scenario, design)];
+}
+
+const zones = ["a", "b", "c"].map((name) => `{name: ${name}, kind: zone, nodes: 20}`);
+const LARGE = {
+  "150 nodes and one crew": "{architecture: active-active, nodes: 150, crews: 1, horizon: 2y}",
+  "zones that fail": `{architecture: active-active, nodes: 60, service: {need: 40}, sites: [${zones}]}`,
+  "a standby site": "{architecture: warm-standby, nodes: 60}",
+};
+
 describe("the engine", () => {
   it("is WebAssembly, but for a model that would not fit", () => {
     expect(engineFor(0)).not.toBe(scripted);
@@ -73,6 +86,10 @@ describe("the engine", () => {
       expect(heldAgainstSlowTwin(...asked(`${name}.yaml`), 30_000)).toBeLessThan(0.2);
     },
   );
+
+  it.each(Object.entries(LARGE))("is the same, and runs few handlers, with %s", (_, text) => {
+    expect(heldAgainstSlowTwin(...written(text), 150_000)).toBeLessThan(0.2);
+  });
 
   it("runs each once where states do not come again", () => {
     expect(heldAgainstSlowTwin(...asked("bench/problem-b.yaml", { nodes: "200" }), 30_000)).toBe(1);
@@ -118,8 +135,12 @@ describe("the engine", () => {
     expect(watchOf(model, "engine", { ...what(), warmup: 0, cycle: 0 }).replicate(3)[Column.LEVELS + DOWN]).toBe(down);
   });
 
-  it("tells the same of each service when slots are not renumbered", () => {
-    const [model, what] = asked("five-services-one-spare.yaml");
+  it.each([
+    ["always", () => asked("five-services-one-spare.yaml")],
+    ["when all is as at first", () => written(LARGE["a standby site"])],
+    ["when the spare is the last node again", () => written("{architecture: n+1, nodes: 22}")],
+  ])("tells the same of each service without the renumbering of slots: %s", (_, question) => {
+    const [model, what] = question();
     expect(model.renumbering).toBeDefined();
     const [one, other] = [model, { ...model, renumbering: undefined }].map((each) =>
       watchOf(each, "engine", { ...what(), rto: 20 }),

@@ -3,13 +3,19 @@ import { expect, it } from "vitest";
 import { check } from "../../../src/index.js";
 import { questionFrom } from "../../../src/library/given.js";
 import { enumerate, TooManyStates } from "../../../src/readings/enumerate/enumerate.js";
-import { fewestStates } from "../../../src/study/method/wide.js";
+import { fewestStates, worthTrying } from "../../../src/study/method/wide.js";
 import { OF_ANY_KIND, randomCluster } from "../../readings/randomClusters.js";
 
 const modelOf = (text: string) => questionFrom(text, {}).design.model;
 
 it("six nodes that fail in three ways have 12 over 6 states at least", () => {
   expect(fewestStates(modelOf("{architecture: n+1, nodes: 6}"))).toBe(924);
+});
+
+it("a chain is not worth a try where it has too many for sure", () => {
+  const model = modelOf("{architecture: n+1, nodes: 6}");
+  expect(worthTrying(model, 924)).toBe(924);
+  expect(worthTrying(model, 923)).toBeLessThan(8);
 });
 
 it("no chain has fewer states than is said of it", () => {

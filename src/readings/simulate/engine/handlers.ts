@@ -28,6 +28,7 @@ export class Handlers implements Host, Declare {
   private readonly position: Shared<Int32Array>;
   private readonly numbering: Numbering;
   private readonly world: World;
+  private readonly newCells: Int32Array;
   private readonly memo: Memo;
   /** The state that the cells are in, where that has a number. */
   private loaded = UNKNOWN;
@@ -50,6 +51,7 @@ export class Handlers implements Host, Declare {
     this.calls = calls;
     this.numbering = numberingOf(model);
     this.world = model.newWorld();
+    this.newCells = this.world.cells.slice();
     this.group = renumbering?.group ?? -1;
     this.marks = renumbering?.marks ?? [];
     const { activities, streams } = this.numbering;
@@ -72,17 +74,14 @@ export class Handlers implements Host, Declare {
   fire(activity: number, state: number, events: number): number {
     const { model, world, memo, numbering } = this;
     const pays = memo.pays(events);
-    this.isKept = pays && state !== UNKNOWN;
-    if (this.isKept) {
-      this.calls.keep(this.runner);
-      memo.keep(state, activity);
-    }
+    this.isKept = pays && memo.keeps(state, activity);
+    if (this.isKept) this.calls.keep(this.runner);
     this.load(state);
     this.loaded = UNKNOWN;
     if (state === NEW) model.begin(world, this);
     else model.fire(numbering.kindOf[activity]!, numbering.subjectOf[activity]!, world, this);
     model.renumbering?.tidy(world, this);
-    if (pays) this.loaded = memo.find();
+    if (pays) this.loaded = memo.find(this.isKept);
     return this.loaded;
   }
 
@@ -159,7 +158,8 @@ export class Handlers implements Host, Declare {
 
   private load(state: number): void {
     if (state === this.loaded || state === UNKNOWN) return;
-    this.memo.load(state);
+    if (state === NEW) this.world.cells.set(this.newCells);
+    else this.memo.load(state);
     this.loaded = state;
   }
 

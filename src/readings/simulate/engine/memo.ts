@@ -1,10 +1,15 @@
 import { Words } from "../../../kernel/words.js";
-import { NEW } from "./terms.js";
+import { NEW, UNKNOWN } from "./terms.js";
 
 /** Bytes that states and their scripts may take. */
 const ROOM = 16 << 20;
 /** A world of more cells has too many states. */
 const MOST_CELLS = 4000;
+/**
+ * In a world of more than a few cells, a state of which more than so many are not as usual hardly comes again: a zone has failed, and its
+ * nodes are found out in any order.
+ */
+const NEAR = { few: 500, unusual: 48 } as const;
 /** Bytes that a state takes beside its cells. */
 const STATE = 100;
 /**
@@ -22,30 +27,30 @@ const FIRST = NEW + 1;
 const SEVERAL = -1;
 
 /**
- * Numbers the states of a world, for as long as they come again often enough. Of each it keeps the cells that are not as in a new world:
- * where hundreds of nodes are well and one is not, these are few.
+ * Numbers the states of a world, for as long as they come again often enough. Of each it keeps the cells that are not as usual, which is as
+ * in the first: where hundreds of nodes are well and one is not, these are few.
  */
 export class Memo {
   private readonly states = new Words();
-  private readonly newCells: Int32Array;
+  private usual: Int32Array | undefined;
   /** Of a state, place and value of each cell that differs. */
   private readonly word: Int32Array;
+  /** Letters of a state that may come again. */
+  private readonly longest: number;
   /** By state, the activity whose script is kept. */
   private readonly leftBy: number[] = [];
   /** Bytes that are left. */
-  private room: number;
+  private room = ROOM;
   private fired = 0;
   private misses = 0;
   private isResting = false;
 
-  /** @param cells those of a world that is still new. */
   constructor(
     private readonly cells: Int32Array,
     private readonly activities: number,
   ) {
-    this.newCells = cells.slice();
-    this.room = cells.length > MOST_CELLS ? 0 : ROOM;
-    this.word = new Int32Array(this.room && 2 * cells.length);
+    this.word = new Int32Array(2 * Math.min(cells.length, MOST_CELLS));
+    this.longest = 2 * (cells.length > NEAR.few ? NEAR.unusual : cells.length);
   }
 
   /** A handler is about to run. Is it worth looking up the state that it leaves? @param events so far, recalled ones too. */
@@ -54,31 +59,38 @@ export class Memo {
     const { atFirst, simulated, early } = MISSES;
     const allowed =
       atFirst + simulated * events + MISSES.recalled * recalled + Math.min(early.most, early.each * recalled);
-    this.isResting = this.room <= 0 || this.misses + (this.isResting ? RESUME : 0) > allowed;
+    this.isResting = this.cells.length > MOST_CELLS || this.misses + (this.isResting ? RESUME : 0) > allowed;
     return !this.isResting;
   }
 
-  /** The state that the cells are in. */
-  find(): number {
-    const { states, cells, newCells, word } = this;
-    let end = 0;
-    for (let i = 0; i < cells.length; i++) {
-      if (cells[i] === newCells[i]) continue;
-      word[end++] = i;
-      word[end++] = cells[i]!;
-    }
-    const { count } = states;
-    const state = states.numberOf(word, 0, end);
-    this.misses++;
-    if (state === count) this.take(STATE + 4 * end);
-    return FIRST + state;
-  }
-
-  /** The script of an activity is kept. A state that is left by a second one needs a table of all. */
-  keep(state: number, activity: number): void {
+  /** Will its script be kept? A state that is left by a second activity needs a table of all. */
+  keeps(state: number, activity: number): boolean {
+    if (state === UNKNOWN || this.room <= 0) return false;
+    if (state !== NEW && this.states.lettersOf(state - FIRST).length > this.longest) return false;
     const before = this.leftBy[state] ?? activity;
     if (before !== activity && before !== SEVERAL) this.take(4 * this.activities);
     this.leftBy[state] = before === activity ? activity : SEVERAL;
+    return true;
+  }
+
+  /** The state that the cells are in; `UNKNOWN` where it is not worth a number. @param isNeeded true where a script ends in it. */
+  find(isNeeded: boolean): number {
+    const { states, cells, word } = this;
+    this.usual ??= cells.slice();
+    const { usual } = this;
+    this.misses++;
+    let end = 0;
+    for (let i = 0; i < cells.length; i++) {
+      if (cells[i] === usual[i]) continue;
+      if (end === this.longest && !isNeeded) return UNKNOWN;
+      word[end++] = i;
+      word[end++] = cells[i]!;
+    }
+    const known = states.find(word, 0, end);
+    if (known >= 0) return FIRST + known;
+    if (this.room <= 0 && !isNeeded) return UNKNOWN;
+    this.take(STATE + 4 * end);
+    return FIRST + states.numberOf(word, 0, end);
   }
 
   /** So many bytes more are kept. */
@@ -89,9 +101,8 @@ export class Memo {
   /** Puts a state into the cells. */
   load(state: number): void {
     const { cells } = this;
-    cells.set(this.newCells);
-    if (state === NEW) return;
     const word = this.states.lettersOf(state - FIRST);
+    cells.set(this.usual!);
     for (let i = 0; i < word.length; i += 2) cells[word[i]!] = word[i + 1]!;
   }
 }
