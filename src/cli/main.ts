@@ -52,6 +52,8 @@ interface Command {
   /** True where its work may be long, and is shared out: it has the flags for that. */
   readonly isLong?: boolean;
   readonly builder: (yargs: Argv) => Argv;
+  /** Reads its flags and files, and does nothing yet. @throws InputProblems */
+  readonly asked?: (flags: Record<string, unknown>) => Promise<unknown>;
   readonly handler: (flags: Record<string, unknown>) => Promise<number>;
 }
 
@@ -108,9 +110,9 @@ async function obey(words: readonly string[], queue: string | undefined): Promis
       const meant = flagsMeant(words, knownFlags(cli));
       throw meant ? new InOtherWords(meant) : notUnderstood(message, words, knownFlags(cli));
     });
-  for (const { command, describe, about = "cluster", isLong, builder: own, handler } of commands) {
-    const builder = (asked: Argv) => (isLong ? withPoolFlags(own(asked)) : own(asked));
-    const read = (asked: Argv) => (helpAsked(words) ? builder(asked) : hidden(builder(asked)));
+  for (const { command, describe, about = "cluster", isLong, builder: own, asked, handler } of commands) {
+    const builder = (parser: Argv) => (isLong ? withPoolFlags(own(parser)) : own(parser));
+    const read = (parser: Argv) => (helpAsked(words) ? builder(parser) : hidden(builder(parser)));
     cli.command(command, describe, read as never, async (flags: Record<string, unknown>) => {
       requireOnce(flags);
       requireNoFileForJson(flags, words);
@@ -127,7 +129,7 @@ async function obey(words: readonly string[], queue: string | undefined): Promis
       const work = isShard
         ? async () => (await import("./computing/shard.js")).doShard(meant, understood, whole)
         : whole;
-      exit = await (isLong ? pooled(meant, work) : work());
+      exit = await (isLong ? pooled(meant, { run: work, read: () => asked?.(meant) }) : work());
     });
   }
   await cli.parseAsync();

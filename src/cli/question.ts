@@ -75,12 +75,8 @@ export function questionOrProblems(
   }
 }
 
-/** The stack that a file is about; undefined when it is about one cluster. @throws InputProblems */
-export const stackAsked = (file: string | undefined, overrides: Overrides): StackQuestion | undefined =>
-  file === undefined ? undefined : stackIn(scenarioRead(file, file, overrides));
-
-/** The question, as it is and with its presets elsewhere in their ranges. @throws InputProblems */
-export function questionVaried(file: string | undefined, overrides: Overrides): Varied {
+/** The stack that a file is about, or else the cluster: as it is, and with its presets elsewhere in their ranges. @throws InputProblems */
+export function stackOrCluster(file: string | undefined, overrides: Overrides): StackQuestion | Varied {
   const read = scenarioOf(file, overrides);
-  return varied(questionIn(read), read);
+  return stackIn(read) ?? varied(questionIn(read), read);
 }

@@ -28,6 +28,18 @@ export function eachOf<Found extends unknown[]>(...finds: { [I in keyof Found]: 
   return found as Found;
 }
 
+/** The same where some have to be waited for. */
+export async function eachAwaited<Found extends unknown[]>(
+  ...finds: { [I in keyof Found]: () => Found[I] | Promise<Found[I]> }
+): Promise<Found> {
+  const ends = await Promise.allSettled(finds.map(async (find) => find()));
+  const told = ends.map((end) => () => {
+    if (end.status === "rejected") throw end.reason;
+    return end.value;
+  });
+  return eachOf(...told) as Found;
+}
+
 /** One problem with a flag or a file as a whole. */
 export function inputProblem(file: string, message: string, suggestion?: string): InputProblems {
   return new InputProblems([{ file, path: "", message, suggestion }]);

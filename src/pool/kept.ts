@@ -1,6 +1,16 @@
 import { randomUUID } from "node:crypto";
-import { accessSync, constants, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import {
+  accessSync,
+  constants,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  renameSync,
+  rmdirSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
+import { dirname, join, resolve } from "node:path";
 import type { Store } from "./dispatcher.js";
 import type { Reply } from "./hands.js";
 import { build, sealed, unsealed } from "./order.js";
@@ -15,9 +25,15 @@ export class Kept implements Store {
 
   /** @throws the error of the system where the folder cannot be made or written to. */
   constructor(folder: string) {
-    this.folder = join(folder, `hasim-${build()}`);
-    mkdirSync(this.folder, { recursive: true });
+    this.folder = resolve(folder, `hasim-${build()}`);
+    const made = madeFor(this.folder);
     accessSync(this.folder, constants.W_OK);
+    // That was a try: a question that is wrong leaves nothing behind.
+    try {
+      for (const one of made) rmdirSync(one);
+    } catch {
+      // Another program has begun to use it.
+    }
   }
 
   get(key: string): Reply["done"] {
@@ -34,6 +50,7 @@ export class Kept implements Store {
     const draft = join(this.folder, `draft-${randomUUID()}`);
     const bytes = sealed(key, result);
     try {
+      madeFor(this.folder);
       writeFileSync(draft, bytes);
       renameSync(draft, join(this.folder, key));
     } catch (error) {
@@ -41,4 +58,16 @@ export class Kept implements Store {
       rmSync(draft, { force: true });
     }
   }
+}
+
+/** Makes a folder and those around it, which Node would try for ever below /proc. @returns those that were missing, innermost first. */
+function madeFor(folder: string): string[] {
+  if (existsSync(folder)) return [];
+  const around = folder === dirname(folder) ? [] : madeFor(dirname(folder));
+  try {
+    mkdirSync(folder);
+  } catch (error) {
+    if (!existsSync(folder)) throw error;
+  }
+  return [folder, ...around];
 }

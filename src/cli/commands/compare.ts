@@ -2,7 +2,7 @@ import type { Argv } from "yargs";
 import { compareSchema } from "../../answers/comparison.js";
 import { inJson } from "../../answers/json.js";
 import { willDo } from "../../answers/rows.js";
-import { InputProblems, inputProblem } from "../../library/inputProblems.js";
+import { eachAwaited, InputProblems, inputProblem } from "../../library/inputProblems.js";
 import { briefCompare, compareText } from "../../report/comparison.js";
 import { resultCsv } from "../../report/csv.js";
 import type { Overrides } from "../../scenario/overrides.js";
@@ -31,12 +31,17 @@ export const builder = (yargs: Argv): Argv =>
     .example("$0 compare --arch active-passive,n+1", "two architectures, each with its own number of nodes")
     .example("$0 compare a.yaml b.yaml --chart both.svg", "two scenarios, with a chart");
 
+export const asked = (flags: Record<string, unknown>) =>
+  eachAwaited(
+    () => fieldOf(flags),
+    () => askOf(flags),
+    () => fileToWrite(flags, "csv", [".csv"]),
+    () => picturesAsked(flags),
+  );
+
 /** Compares and says which differences are more than chance. */
 export async function handler(flags: Record<string, unknown>): Promise<number> {
-  const csv = fileToWrite(flags, "csv", [".csv"]);
-  const pictures = await picturesAsked(flags);
-  const ask = askOf(flags);
-  const { contenders, work } = fieldOf(flags);
+  const [{ contenders, work }, ask, csv, pictures] = await asked(flags);
   const comparison = compare(contenders, ask, work);
   endProgress();
   const origin = { scenarios: filesOf(flags) };

@@ -52,7 +52,7 @@ export async function handler(flags: Record<string, unknown>): Promise<number> {
   const all = { ...asked, ...printed, ...flags, files, scenario: scenario?.name };
   for (const lines of understood)
     (all.json || !known.includes("details") ? process.stderr : process.stdout).write(printable(lines));
-  return pooled(flags, () => merged.handler(all), storeOf(parts));
+  return pooled(flags, { run: () => merged.handler(all), store: storeOf(parts) });
 }
 
 function storeOf(parts: readonly Part[]): Store {

@@ -4,7 +4,7 @@ import { type Result, resultSchema } from "../../answers/result.js";
 import { willDo } from "../../answers/rows.js";
 import { stackSchema } from "../../answers/stack.js";
 import { pool } from "../../kernel/tasks/task.js";
-import { inputProblem } from "../../library/inputProblems.js";
+import { eachAwaited, inputProblem } from "../../library/inputProblems.js";
 import { briefText } from "../../report/answer/briefText.js";
 import { resultText } from "../../report/answer/resultText.js";
 import { resultCsv } from "../../report/csv.js";
@@ -13,7 +13,7 @@ import { briefStack, stackText } from "../../report/stack.js";
 import { replayFlags } from "../../report/words/groundsText.js";
 import type { Style } from "../../report/words/layout.js";
 import { answer } from "../../study/answer.js";
-import { inputUncertainty } from "../../study/inputUncertainty.js";
+import { inputUncertainty, type Varied } from "../../study/inputUncertainty.js";
 import { type Ask, withPart } from "../../study/method/ask.js";
 import { answerStack } from "../../study/stack/stackAnswer.js";
 import { askOf, withAskFlags } from "../flags/askFlags.js";
@@ -25,7 +25,7 @@ import { conclude, told } from "../outputs/conclude.js";
 import { fileToWrite } from "../outputs/fileToWrite.js";
 import { writeWhole } from "../outputs/write.js";
 import { picturesAsked, writePictures } from "../pictures.js";
-import { questionVaried, stackAsked } from "../question.js";
+import { stackOrCluster } from "../question.js";
 import { Exit } from "../terminal/exit.js";
 import { endProgress } from "../terminal/progress.js";
 
@@ -48,20 +48,29 @@ const FOR_THE_ANSWER = 0.75;
 const UNCOUNTED = "shards cannot see together when it is precise enough; say how many --replications";
 const OF_A_STACK = "what a stack simulates depends on what it has found so far; use --queue instead";
 
+export function asked(flags: Record<string, unknown>) {
+  // A drill writes its --history; here it is among the files that are read.
+  const named = { ...flags, history: undefined, others: flags.history };
+  return eachAwaited(
+    () => stackOrCluster(flags.scenario as string | undefined, overridesOf(flags)),
+    () => askOf(flags),
+    () => fileToWrite(named, "csv", [".csv"]),
+    () => picturesAsked(named),
+    async () => {
+      const history = historyNamed(flags);
+      return history === undefined ? undefined : (await import("../history.js")).addingHistory(history, flags);
+    },
+  );
+}
+
 /** Answers one question, about a cluster or a stack, and says whether its objectives are met. */
 export async function handler(flags: Record<string, unknown>): Promise<number> {
-  const history = historyNamed(flags);
-  // A drill writes its --history; here it is among the files that are read.
-  const named = { ...flags, history: undefined, others: history };
-  const csv = fileToWrite(named, "csv", [".csv"]);
-  const pictures = await picturesAsked(named);
-  const withHistory = history === undefined ? undefined : (await import("../history.js")).addingHistory(history, flags);
-  const ask = askOf(flags);
+  const [question, ask, csv, pictures, withHistory] = await asked(flags);
   const file = flags.scenario as string | undefined;
-  const stack = stackAsked(file, overridesOf(flags));
-  if (flags.shard !== undefined && (stack || ask.replications === "auto"))
-    throw inputProblem("--shard", stack ? OF_A_STACK : UNCOUNTED);
-  const found = stack ? answerStack(stack, withPart(ask, FOR_THE_ANSWER)) : answerCluster(file, flags, ask);
+  const isCluster = "asked" in question;
+  if (flags.shard !== undefined && (!isCluster || ask.replications === "auto"))
+    throw inputProblem("--shard", isCluster ? UNCOUNTED : OF_A_STACK);
+  const found = isCluster ? answerCluster(question, ask) : answerStack(question, withPart(ask, FOR_THE_ANSWER));
   const result = withHistory?.(found) ?? found;
   endProgress();
   const write = csv && (() => writeWhole(csv, resultCsv([result])));
@@ -84,8 +93,7 @@ const andHistory =
     inWords(answer, style) + (answer.history ? againstText(answer.history, style) : "");
 
 /** The answer about one cluster, and what presets leave open of it. */
-function answerCluster(file: string | undefined, flags: Record<string, unknown>, ask: Ask): Result {
-  const varied = questionVaried(file, overridesOf(flags));
+function answerCluster(varied: Varied, ask: Ask): Result {
   const question = varied.asked;
   const found = answer(question.scenario, question.design, withPart(ask, FOR_THE_ANSWER));
   // A shard comes this far where there was too little for a block.

@@ -1,5 +1,5 @@
 import { withPool } from "../../kernel/tasks/task.js";
-import { eachOf, inputProblem } from "../../library/inputProblems.js";
+import { eachAwaited, inputProblem } from "../../library/inputProblems.js";
 import { printable } from "../../notation/document/printable.js";
 import { counted } from "../../notation/words/said.js";
 import { Dispatcher, type Store } from "../../pool/dispatcher.js";
@@ -13,17 +13,25 @@ import { joined, newsText, say } from "./queueNews.js";
 
 type Flags = Readonly<Record<string, unknown>>;
 
-/** Does the work of a command with the help that its flags name. @param store results that there are already. @throws InputProblems */
-export async function pooled(flags: Flags, work: () => Promise<number>, store?: Store): Promise<number> {
-  const [threads, address, kept] = eachOf(
-    () => new Threads(workersOf(flags)),
-    () => (store ? undefined : queueOf(flags)),
-    () => (flags.keep === undefined ? undefined : keptIn(String(flags.keep))),
-  );
+/** What a command does. */
+interface Work {
+  readonly run: () => Promise<number>;
+  /** Reads what it is asked, and no more: what is wrong with that is told beside what is wrong with the help. */
+  readonly read?: () => unknown;
+  /** Results that there are already. */
+  readonly store?: Store;
+}
+
+/** Does the work of a command with the help that its flags name. @throws InputProblems */
+export async function pooled(flags: Flags, { run, read = () => {}, store }: Work): Promise<number> {
+  const [threads, address, kept] = await helpOf(flags, store).catch(async (error: unknown) => {
+    await eachAwaited(read, () => Promise.reject(error));
+    throw error;
+  });
   const queue = address && (await queueAt(address));
   const pool = new Dispatcher(queue ? [threads, queue] : [threads], store ?? kept);
   try {
-    const exit = await withPool(pool, work);
+    const exit = await withPool(pool, run);
     if (kept) process.stderr.write(printable(`${flags.keep}: ${keptText(kept, pool)}\n`));
     if (queue) say(address, sharedText(queue, pool));
     if (process.env.HASIM_DEBUG) process.stderr.write(`blocks: ${JSON.stringify(pool.counts)}\n`);
@@ -32,6 +40,13 @@ export async function pooled(flags: Flags, work: () => Promise<number>, store?: 
     await pool.close();
   }
 }
+
+const helpOf = (flags: Flags, store: Store | undefined) =>
+  eachAwaited(
+    () => new Threads(workersOf(flags)),
+    () => (store ? undefined : queueOf(flags)),
+    () => (flags.keep === undefined ? undefined : keptIn(String(flags.keep))),
+  );
 
 /** Each kind of news is told once. */
 function queueAt(address: Address): Promise<Queue> {

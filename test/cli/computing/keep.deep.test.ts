@@ -62,7 +62,7 @@ it("what is changed computes only what is new, and another seed everything", asy
 it(`a run that is killed ${KILLS} times ends in the same bytes`, { timeout: 30_000 * KILLS }, async () => {
   const [keep, words] = [somewhere(), run(4_000 * KILLS)];
   const kept = [...words, "--keep", keep, "--workers", "2"];
-  await hasim([...run(2), "--keep", keep]);
+  await hasim([...run(100), "--keep", keep]);
   let killed = 0;
   for (const pause of fc.sample(fc.noBias(fc.nat(80)), { seed: 1, numRuns: KILLS })) {
     const folder = watch(blocksIn(keep));
@@ -84,6 +84,7 @@ it.each([
   [["--workers", "0"], "--workers"],
   [["--workers", "9999"], 'try "auto"'],
   [["--keep", B], "cannot keep blocks"],
+  [["--keep", "/proc/hasim"], "cannot keep blocks"],
 ])("%j is refused", async (flags, said) => {
   expect(await hasim([...run(2), ...flags])).toMatchObject({
     code: 2,
@@ -101,7 +102,25 @@ it.each([
     ["--precision", "z", "--max-events", "1", "--max-time", "0s"],
     ["--precision", "--max-events", "--max-time"],
   ],
+  [
+    ["--workers", "two", "--csv", "a.txt", "--precision", "z", "--nodes", "x"],
+    ["--nodes nodes", "--precision", "a.txt", "--workers"],
+  ],
 ])("of %j each is named", async (flags, places) => {
   const { code, stderr } = await hasim([...run(2), ...flags]);
   expect([code, stderr.match(/^[^:]+(?=:)/gm)]).toEqual([2, places]);
+});
+
+it.each([
+  ["compare", "--arch", "single,n+2x"],
+  ["sweep", "--arch", "n+2x", "--vary", "nodes=3..4"],
+])("%s names what is wrong with its designs, its method and its threads at once", async (...words) => {
+  const { code, stderr } = await hasim([...words, "--precision", "z", "--workers", "0"]);
+  expect([code, stderr.match(/^--\w+/gm)]).toEqual([2, ["--arch", "--precision", "--workers"]]);
+});
+
+it("a question that is wrong leaves no folder behind", async () => {
+  const around = somewhere();
+  expect((await hasim([...run(2), "--nodes", "x", "--keep", join(around, "a", "b")])).code).toBe(2);
+  expect(readdirSync(around)).toEqual([]);
 });

@@ -2,7 +2,7 @@ import type { Argv } from "yargs";
 import { inJson } from "../../../answers/json.js";
 import { rowsOf, willDo } from "../../../answers/rows.js";
 import { type Place, sweepSchema } from "../../../answers/sweep.js";
-import { InputProblems } from "../../../library/inputProblems.js";
+import { eachAwaited, InputProblems } from "../../../library/inputProblems.js";
 import { sweepCsv, sweepText } from "../../../report/sweep.js";
 import { type Asked, placesOf, sweep } from "../../../study/compare/sweep.js";
 import { askOf, withAskFlags } from "../../flags/askFlags.js";
@@ -40,13 +40,21 @@ export const builder = (yargs: Argv): Argv =>
     })
     .example("$0 sweep --arch active-active --vary nodes=3..6 --vary repair=4h,8h,24h --chart s.svg", "two at once");
 
+export const asked = (flags: Record<string, unknown>) =>
+  eachAwaited(
+    () => {
+      const vary = variedOf(flags.vary);
+      return { vary, questions: questionsAt(placesOf(vary), flags) };
+    },
+    () => askOf(flags),
+    () => fileToWrite(flags, "csv", [".csv"]),
+    () => picturesAsked(flags),
+  );
+
 /** Answers every combination; 1 when objectives are stated and none meets them. */
 export async function handler(flags: Record<string, unknown>): Promise<number> {
-  const csv = fileToWrite(flags, "csv", [".csv"]);
-  const pictures = await picturesAsked(flags);
-  const ask = { ...askOf(flags), mttfEvents: MTTF_EVENTS };
-  const vary = variedOf(flags.vary);
-  const found = sweep(vary, questionsAt(placesOf(vary), flags), ask);
+  const [{ vary, questions }, ask, csv, pictures] = await asked(flags);
+  const found = sweep(vary, questions, { ...ask, mttfEvents: MTTF_EVENTS });
   endProgress();
   const origin = { scenarios: [flags.scenario as string | undefined] };
   await conclude(
