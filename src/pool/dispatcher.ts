@@ -1,4 +1,5 @@
-import { alone, type Begun, type Pool, type Task } from "../kernel/tasks/task.js";
+import type { Begun, Pool, Task } from "../kernel/tasks/task.js";
+import { Early } from "./early.js";
 import { type Hands, type Offer, type Reply, sharedCell, Ticket, take } from "./hands.js";
 import { orderOf } from "./order.js";
 
@@ -35,6 +36,7 @@ export class Dispatcher implements Pool {
   /** How many results came from where. */
   readonly counts = { here: 0, elsewhere: 0, stored: 0, failed: 0 };
   private readonly open = new Map<number, Job>();
+  private readonly early = new Early();
   private readonly bell = sharedCell();
   private readonly since = performance.now();
   private offers = 0;
@@ -51,9 +53,11 @@ export class Dispatcher implements Pool {
   ) {}
 
   room(): number {
+    this.foreseen = Math.max(this.foreseen, this.early.foreseen);
     const others = this.hands.reduce((sum, some) => sum + some.count(this.foreseen), 0);
     this.collect();
     if (performance.now() - this.within.since < LONG) return 0;
+    if (others > 0) this.early.handOver((task) => this.offered(task));
     return others > 0 ? AHEAD * (1 + others) : this.store ? 1 : 0;
   }
 
@@ -68,7 +72,16 @@ export class Dispatcher implements Pool {
   }
 
   begin<Result>(task: Task<Result>): Begun<Result> {
-    if (this.room() === 0) return alone().begin(task);
+    return this.room() === 0 ? this.early.begin(task) : this.offered(task);
+  }
+
+  async close(): Promise<void> {
+    this.collect();
+    for (const job of this.open.values()) this.withdraw(job);
+    await Promise.all(this.hands.map((some) => some.close()));
+  }
+
+  private offered<Result>(task: Task<Result>): Begun<Result> {
     const offer = { ...orderOf(task), id: this.offers++, ticket: sharedCell(), bell: this.bell };
     const job: Job = { task, offer, outcome: this.store?.get(offer.key) };
     if (job.outcome) this.counts.stored++;
@@ -77,12 +90,6 @@ export class Dispatcher implements Pool {
       for (const some of this.hands) some.offer(offer);
     }
     return { result: () => this.resultOf(job) as Result, drop: () => this.withdraw(job) };
-  }
-
-  async close(): Promise<void> {
-    this.collect();
-    for (const job of this.open.values()) this.withdraw(job);
-    await Promise.all(this.hands.map((some) => some.close()));
   }
 
   private resultOf(job: Job): unknown {

@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { resultsOf, type Task, withPool } from "../../src/kernel/tasks/task.js";
 import { Dispatcher } from "../../src/pool/dispatcher.js";
 import { type Hands, type Offer, type Reply, take } from "../../src/pool/hands.js";
@@ -42,6 +42,31 @@ it("others have plenty to do before this thread turns to a task that may be long
   const [offered] = await withPool(pool, () => [...resultsOf(tasks)]);
   expect(offered).toBeGreaterThan(50);
   expect(offered).toBeLessThan(200);
+});
+
+it("help that comes while this thread is in the first task gets the others", async () => {
+  let count = 0;
+  const pool = new Dispatcher([{ ...hands((offer) => [right(offer)]), count: () => count }]);
+  const first = {
+    ...square(1),
+    run() {
+      count = 1;
+      pool.room();
+      return 1;
+    },
+  };
+  expect(await withPool(pool, () => [...resultsOf([first, square(2), square(3)])])).toEqual([1, 4, 9]);
+  expect(pool.counts).toMatchObject({ here: 0, elsewhere: 2 });
+});
+
+it("a first task that lasts tells how long those behind it will take", async () => {
+  const count = vi.fn(() => 0);
+  const pool = new Dispatcher([{ ...hands(() => []), count }]);
+  const now = vi.spyOn(performance, "now").mockReturnValue(0);
+  const first = { ...square(0), run: () => now.mockReturnValue(1000) && pool.room() };
+  await withPool(pool, () => resultsOf([first, square(2), square(3)]).next());
+  now.mockRestore();
+  expect(count).toHaveBeenLastCalledWith(2000);
 });
 
 it("what fails elsewhere is done here, and throws here what it throws", async () => {

@@ -75,7 +75,7 @@ export function* resultsOf<Result>(tasks: readonly Task<Result>[]): Generator<Re
   try {
     for (let done = 0; done < tasks.length; done++) {
       pool.advanced?.(tasks, done / tasks.length);
-      const end = Math.min(tasks.length, done + Math.max(1, FURTHER * pool.room()));
+      const end = Math.min(tasks.length, done + FURTHER * Math.max(1, pool.room()));
       while (done + begun.length < end) begun.push(pool.begin(tasks[done + begun.length]!));
       yield begun.shift()!.result();
     }
