@@ -32,11 +32,19 @@ export class Stream {
 
   /** Starts the stream anew from 128 bits, given as four 32-bit integers. */
   seed(a: int, b: int, c: int, d: int): void {
+    let counter = d | 0;
+    // Twelve times `uint32`, without a walk through memory.
+    for (let i = 0; i < 12; i++) {
+      const out = (a + b + counter) | 0;
+      counter = (counter + 1) | 0;
+      a = b ^ (b >>> 9);
+      b = (c + (c << 3)) | 0;
+      c = (((c << 21) | (c >>> 11)) + out) | 0;
+    }
     this.a = a;
     this.b = b;
     this.c = c;
-    this.counter = d | 0;
-    for (let i = 0; i < 6; i++) this.pair();
+    this.counter = counter;
   }
 
   /** Writes where the stream stands into four integers from `at` on. */
