@@ -50,7 +50,7 @@ export function perform({ name, about, part }: Omit<Task, "run">): unknown {
 }
 
 /** Nobody helps: a task is done when its result is asked for. */
-export const alone = (): Pool => ({ room: () => 0, begin: ({ run }) => ({ result: run, drop() {} }) });
+const alone = (): Pool => ({ room: () => 0, begin: ({ run }) => ({ result: run, drop() {} }) });
 
 /** As no result depends on it, it is not handed down through every study. */
 export let pool = alone();

@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { readdirSync } from "node:fs";
 import fc from "fast-check";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { ARCHITECTURES } from "../../../src/architectures/registry.js";
 import { questionOf } from "../../../src/cli/question.js";
 import { DOWN, type Model } from "../../../src/kernel/model.js";
@@ -9,6 +9,7 @@ import { masterKey } from "../../../src/kernel/streams.js";
 import { questionFrom } from "../../../src/library/given.js";
 import { engineFor, scripted } from "../../../src/readings/simulate/engine/engine.js";
 import { Handlers } from "../../../src/readings/simulate/engine/handlers.js";
+import { Memo } from "../../../src/readings/simulate/engine/memo.js";
 import { UNKNOWN } from "../../../src/readings/simulate/engine/terms.js";
 import { Column, type Observation, YEAR } from "../../../src/readings/simulate/observers/observation.js";
 import { Simulation } from "../../../src/readings/simulate/simulation.js";
@@ -149,8 +150,10 @@ describe("the engine", () => {
   });
 
   it("is the same once there is no room for more states", { tags: "deep" }, () => {
-    const [model, what] = asked("bench/problem-b.yaml");
-    expect(heldAgainstSlowTwin({ ...model, renumbering: undefined }, what, 9_000_000)).toBeLessThan(0.3);
+    const take = vi.spyOn(Memo.prototype, "take");
+    expect(heldAgainstSlowTwin(...written("{architecture: active-active, nodes: 300}"), 5_000_000)).toBeLessThan(0.1);
+    expect(take.mock.contexts[0].room).toBeLessThanOrEqual(0);
+    take.mockRestore();
   });
 
   const files = readdirSync("scenarios").filter((file) => file.endsWith(".yaml"));

@@ -14,7 +14,7 @@ const NEAR = { few: 500, unusual: 48 } as const;
 const STATE = 100;
 /**
  * To look a state up costs as much as several activities that are recalled save. So many are allowed: at first, for each activity, and for
- * each that is recalled, the first ones more. A model with too many states loses a few per cent until the memo is full.
+ * each that is recalled, the first ones more. A model with too many states loses a few per cent.
  */
 const MISSES = { atFirst: 200, simulated: 0.003, recalled: 0.15, early: { each: 4, most: 3000 } } as const;
 /** One that has stopped goes on once so many are allowed again: a single one would teach it nothing. */
