@@ -6,7 +6,7 @@ import { Mark, Role } from "../vocabulary.js";
 
 /** With more nodes a cluster has too many states to remember however its slots are numbered. */
 const MOST_NODES = 350;
-/** With more it is too much work at every failure, and is done only when the nodes that served at first do so again. */
+/** Up to so many nodes slots are renumbered after every activity. With more that is too much work, and is done only when the nodes that served at first do so again. */
 const ALWAYS = 20;
 
 /**

@@ -1,6 +1,6 @@
 /**
  * The sum of the numbers in the order given, with Neumaier's compensation: the error does not grow with their count.
- * Source: A. Neumaier, ZAMM 54, 1974; what an addition loses, without a comparison: D. E. Knuth, TAOCP 2, 4.2.2.
+ * Source: A. Neumaier, ZAMM 54, 1974. What an addition loses is found by a two-sum, which needs no comparison.
  */
 export function compensatedSum(values: ArrayLike<number>): number {
   let sum = 0;
