@@ -1,12 +1,12 @@
 # What fails as one: places and supplies. A host is repaired as any server is, by the repair contract. Dean's list is of the first year of a cluster of about 2000 machines at Google.
 site:
   region:
-    life: {value: 10y, low: 20y, high: 5y, grade: assumed, source: "a provider's region lost 0.05 to 0.2 times a year, from public post-mortems"}
-    repair: {value: {lognormal: {mean: 5h, sigma: 0.8}}, low: {lognormal: {mean: 2h, sigma: 0.8}}, high: {lognormal: {mean: 14h, sigma: 0.8}}, grade: assumed, source: "2 to 14 h in public post-mortems"}
+    life: {value: 10y, low: 20y, high: 5y, grade: measured, source: "AWS (2017-22) and Google Cloud (2022-24) status pages: 25 events in 196 region-years, one in 15 y at Google and in 5 y at AWS; scope model-labelled", note: "Rounded from 7.8 y, because many of these events left running machines alone. Regions differ: us-east-1 had 1.2 a year."}
+    repair: {value: {lognormal: {mean: 5h, sigma: 1.4}}, low: {lognormal: {mean: 2h, sigma: 1.4}}, high: {lognormal: {mean: 14h, sigma: 1.4}}, grade: measured, source: "AWS and Google Cloud status pages: 24 regional events, median 2.6 h, mean 4.7 h, sigma 1.4", note: "The real tail is longer: after AWS me-central-1 failed in March 2026, incidents of its customers stayed open for months."}
     restart: {value: {lognormal: {mean: 10min, sigma: 0.5}}, low: 2min, high: {lognormal: {mean: 60min, sigma: 0.5}}, grade: assumed, source: "many start at once and in order; caches are cold"}
   zone:
-    life: {value: 4y, low: 10y, high: 2y, grade: assumed, source: "a provider's zone lost 0.1 to 0.5 times a year, from public post-mortems"}
-    repair: {value: {lognormal: {mean: 4h, sigma: 0.8}}, low: {lognormal: {mean: 1h, sigma: 0.8}}, high: {lognormal: {mean: 12h, sigma: 0.8}}, grade: assumed, source: "1 to 12 h in public post-mortems"}
+    life: {value: 10y, low: 25y, high: 4y, grade: measured, source: "AWS (2017-22) and Google Cloud (2022-24) status pages: 56 events in 196 region-years, one in 25 zone-years at Google and in 6 at AWS; scope model-labelled", note: "Three zones a region are assumed. Most events took part of a zone, and those that were never posted are missing."}
+    repair: {value: {lognormal: {mean: 3.8h, sigma: 1.05}}, low: {lognormal: {mean: 1h, sigma: 1.05}}, high: {lognormal: {mean: 12h, sigma: 1.05}}, grade: measured, source: "AWS and Google Cloud status pages: 55 zonal events, median 2.1 h, mean 3.8 h, sigma 1.05"}
     restart: {value: {lognormal: {mean: 5min, sigma: 0.5}}, low: 1min, high: {lognormal: {mean: 30min, sigma: 0.5}}, grade: assumed, source: "boot and warm-up of many at once"}
   site:
     life: {value: 50y, low: 200y, high: 20y, grade: assumed, source: "fire, flood and the like: no series of such losses is public"}

@@ -7,7 +7,7 @@ storage:
   local:
     units: {value: 1, grade: assumed, source: "one disk in the server"}
     survives: {value: 0, grade: assumed, source: "nothing but a backup is left when it fails"}
-    life: {value: 64y, low: 123y, high: 44y, grade: measured, source: "Backblaze Drive Stats - 1.57 % of disks a year in 2024; 0.81 % in Q2 2020, 2.28 % in Q2 2023"}
+    life: {value: 64y, low: 123y, high: 44y, grade: measured, source: "Backblaze Drive Stats - 1.57 % of disks a year in 2024; 0.81 % in Q2 2020, 2.28 % in Q2 2023; 1.69 % over 465 million drive-days"}
     rebuild: {value: 12h, low: 4h, high: 48h, grade: assumed, source: "replaced, and read back from the backup"}
     rebuilds: {value: 1, grade: assumed, source: "one at a time"}
     unreadable: {value: 0%, grade: assumed, source: "there is no second copy to read"}
@@ -15,7 +15,7 @@ storage:
     units: {value: 8, grade: assumed, source: "a shelf of eight disks"}
     survives: {value: 2, grade: assumed, source: "RAID 6: two parities"}
     out: {value: immediate, grade: assumed, source: "a controller that misses a disk rebuilds on the spare at once"}
-    life: {value: 64y, low: 123y, high: 44y, grade: measured, source: "Backblaze Drive Stats - 1.57 % of disks a year in 2024; 0.81 % in Q2 2020, 2.28 % in Q2 2023"}
+    life: {value: 64y, low: 123y, high: 44y, grade: measured, source: "Backblaze Drive Stats - 1.57 % of disks a year in 2024; 0.81 % in Q2 2020, 2.28 % in Q2 2023; 1.69 % over 465 million drive-days"}
     rebuild: {value: 30h, low: 12h, high: 72h, grade: assumed, source: "16 TB at 150 MB/s, with a spare in place"}
     rebuilds: {value: 1, grade: assumed, source: "one at a time"}
     unreadable: {value: 1%, low: 0.1%, high: 10%, grade: assumed, source: "unreadable sectors of 1 in 10^15 to 10^14 bits, scrubbed monthly"}
@@ -23,7 +23,7 @@ storage:
     units: {value: 24, grade: assumed, source: "an array of 24 disks"}
     survives: {value: 2, grade: assumed, source: "RAID 6: two parities"}
     out: {value: immediate, grade: assumed, source: "a controller that misses a disk rebuilds on the spare at once"}
-    life: {value: 64y, low: 123y, high: 44y, grade: measured, source: "Backblaze Drive Stats - 1.57 % of disks a year in 2024; 0.81 % in Q2 2020, 2.28 % in Q2 2023"}
+    life: {value: 64y, low: 123y, high: 44y, grade: measured, source: "Backblaze Drive Stats - 1.57 % of disks a year in 2024; 0.81 % in Q2 2020, 2.28 % in Q2 2023; 1.69 % over 465 million drive-days"}
     rebuild: {value: 24h, low: 8h, high: 72h, grade: assumed, source: "a hot spare in place, under load"}
     rebuilds: {value: 1, grade: assumed, source: "one at a time"}
     unreadable: {value: 0.1%, low: 0.01%, high: 1%, grade: assumed, source: "scrubbed weekly by the array"}
@@ -34,7 +34,7 @@ storage:
     units: {value: 8, grade: assumed, source: "a shelf of eight disks"}
     survives: {value: 2, grade: assumed, source: "RAID 6: two parities"}
     out: {value: immediate, grade: assumed, source: "a controller that misses a disk rebuilds on the spare at once"}
-    life: {value: 64y, low: 123y, high: 44y, grade: measured, source: "Backblaze Drive Stats - 1.57 % of disks a year in 2024; 0.81 % in Q2 2020, 2.28 % in Q2 2023"}
+    life: {value: 64y, low: 123y, high: 44y, grade: measured, source: "Backblaze Drive Stats - 1.57 % of disks a year in 2024; 0.81 % in Q2 2020, 2.28 % in Q2 2023; 1.69 % over 465 million drive-days"}
     rebuild: {value: 30h, low: 12h, high: 72h, grade: assumed, source: "16 TB at 150 MB/s, with a spare in place"}
     rebuilds: {value: 1, grade: assumed, source: "one at a time"}
     unreadable: {value: 1%, low: 0.1%, high: 10%, grade: assumed, source: "unreadable sectors of 1 in 10^15 to 10^14 bits, scrubbed monthly"}

@@ -1,7 +1,7 @@
 # The same for a cluster of rented machines: instance is what one of them costs.
 prices:
   cloud:
-    instance: {value: $1683/y, low: $1000/y, high: $2400/y, per: node, grade: assumed, source: "m5.xlarge on demand, $0.192 an hour"}
+    instance: {value: $1683/y, low: $1000/y, high: $2400/y, per: node, grade: vendor, source: "m5.xlarge on demand, $0.192 an hour (AWS price list for us-east-1, July 2026)", note: "A server with eight GPUs costs far more: p4d.24xlarge $21.96 an hour, p5.48xlarge $55.04. Write prices: {like: cloud, instance: $55/h}."}
     volume: {value: $96/y, low: $50/y, high: $300/y, per: node, grade: assumed, source: "100 GB at $0.08 per GB and month"}
     loadBalancer: {value: $300/y, low: $200/y, high: $1000/y, per: cluster, grade: assumed, source: a managed load balancer with little traffic}
     dataStorage: {value: $960/y, low: $240/y, high: $1500/y, per: terabyte, grade: assumed, source: "block storage at $0.08 per GB and month; each running copy of the data takes its own"}

@@ -1,4 +1,5 @@
 import type { Law } from "../../kernel/law.js";
+import type { Lognormal } from "../../kernel/laws/lognormal.js";
 import type { Mixture } from "../../kernel/laws/made/mixture.js";
 import type { Shifted } from "../../kernel/laws/made/shifted.js";
 import { exp, log, log1p } from "../../kernel/maths.js";
@@ -137,8 +138,22 @@ export class Forcing implements Chance {
     const longer = this.longer(law);
     if (longer === null) return law.sample(this.stream);
     this.stretched = true;
+    if (isHeavyTailed(law)) return this.sampleHeavyTail(law);
     const seconds = this.stream.uniform() < 0.5 ? law.sample(this.stream) : longer(this.stream);
     this.weigh(1 / (0.5 + (0.5 * seconds) / law.mean));
+    return seconds;
+  }
+
+  /**
+   * Samples a repair time with a heavy tail. The downtime of a second fault grows with the square of that time: the fault is likelier,
+   * and it waits longer. So half of the samples have the density x²·g(x)/E[X²], a quarter are length-biased and a quarter follow g.
+   */
+  private sampleHeavyTail(law: Lognormal): number {
+    const shift = exp(law.sigma * law.sigma);
+    const part = this.stream.uniform();
+    const seconds = law.sample(this.stream) * (part < 0.25 ? 1 : part < 0.5 ? shift : shift * shift);
+    const relative = seconds / law.mean;
+    this.weigh(1 / (0.25 + 0.25 * relative + (0.5 * relative * relative) / shift));
     return seconds;
   }
 
@@ -318,6 +333,10 @@ export class Forcing implements Chance {
     course.dueAt[id] = Math.min(this.until, course.now + Math.max(0, reached - age) / course.speed[id]!);
   }
 }
+
+/** Whether a distribution is lognormal with a standard deviation of more than twice its mean. */
+const isHeavyTailed = (law: Law): law is Lognormal =>
+  law.kind === "lognormal" && law.variance > 4 * law.mean * law.mean;
 
 /** On a lattice, as of heartbeats, where each moment alone has so small a chance, the hazard that jumps by it is as good as a smooth one, to as many digits. */
 const SELDOM = 1e-4;
