@@ -10,7 +10,8 @@ failures:
       grade: measured
       source: more than 5 of 64 000 servers a day at Amazon, as quoted with Jeff Dean's list of first-year failures
       note: Any hardware fault that stops the server. Crash rates of 2-4 % a year are reported elsewhere; 8 % is the highest
-        we know of. Large mixed fleets look exponential; one young cluster may not (try a Weibull shape of 0.7).
+        we know of. Large mixed fleets look exponential; one young cluster may not (try a Weibull shape of 0.7). Compute nodes at
+        Los Alamos (1995 to 2005) had 0.7 hardware failures a year; for GPU servers use the mode gpu.
     crew:
       value: true
       grade: assumed
@@ -138,3 +139,26 @@ failures:
       value: in-place
       grade: assumed
       source: it is back before a takeover would be done
+  # A server with eight GPUs: write failures: {gpu: {}} in place of hardware. A gpu mode with a life of its own takes nothing from here.
+  gpu:
+    onlyIfNamed: {value: true, grade: assumed, source: most servers have no GPUs}
+    customIfLifeGiven: {value: true, grade: assumed, source: a mode with its own failure rate describes another fleet}
+    life:
+      value: {exponential: {rate: 0.78/y}}
+      low: {exponential: {rate: 0.41/y}}
+      high: {exponential: {rate: 1.53/y}}
+      grade: measured
+      source: "InfiniteHBD trace (StepFun), 400 GPU servers for 348 days: 298 hardware faults, 27 times the rate of an ordinary server"
+      note: The low value counts only faults of the GPUs, the high value also those of software and of unknown cause. Faults cluster on
+        a few servers and in time, which is not modeled.
+    repair:
+      value: {weibull: {mean: 189h, shape: 0.45}}
+      low: {weibull: {mean: 24h, shape: 0.45}}
+      high: {weibull: {mean: 250h, shape: 0.45}}
+      grade: measured
+      source: "InfiniteHBD trace, from fault to return to service: median 33 h, mean 189 h, sigma 2.9; this Weibull distribution matches all three"
+      note: One operator's record, so the low and high values are assumed. A scenario's repair or repairContract replaces it.
+    crew:
+      value: false
+      grade: assumed
+      source: the measured time includes waiting for a technician and for parts

@@ -6,7 +6,7 @@ import { writingsOfWords } from "../notation/document/synonyms.js";
 import { type Catalogue, namesUnder } from "../notation/presets/presets.js";
 import { REGISTERED } from "./checks.js";
 import { eatenByShell, flagOf, inFlags, type Overrides, overlaid, overrideOf, unfolded } from "./overrides.js";
-import { findModeWarnings, listHomonyms } from "./ownModes.js";
+import { findModeWarnings, listHomonyms, listReservedModes } from "./ownModes.js";
 import { withOwnContracts } from "./prices/ownContracts.js";
 import { EXCHANGE, LIKE } from "./prices/prices.js";
 import { scenarioSchema } from "./schema.js";
@@ -66,7 +66,7 @@ export function readDocument(
   const warnings = [
     ...file.warnings.filter((one) => !isFlag(one)),
     ...(whole?.warnings.filter(isFlag) ?? []),
-    ...findModeWarnings(data, namesUnder(catalogue, "failures")),
+    ...findModeWarnings(data, listReservedModes(catalogue)),
   ];
   return { data, problems, warnings: warnings.slice(0, MOST_PROBLEMS).map(problemAt), problemAt };
 }
@@ -124,9 +124,8 @@ const known = new WeakMap<Catalogue, KnownNames>();
 function namesIn(catalogue: Catalogue, architectures: readonly string[]): KnownNames {
   let names = known.get(catalogue);
   if (names === undefined) {
-    const [failures, contracts, like] = ["failures", "repair", "prices"].map((of) => namesUnder(catalogue, of)) as [
-      ...[string[], string[], string[]],
-    ];
+    const failures = listReservedModes(catalogue);
+    const [contracts, like] = [namesUnder(catalogue, "repair"), namesUnder(catalogue, "prices")];
     const prices = [...like, ...like.flatMap((list) => namesUnder(catalogue, `prices.${list}`)), LIKE, EXCHANGE];
     const lists = {
       ...Object.fromEntries(MODE_KEYS.map((key) => [key, failures])),

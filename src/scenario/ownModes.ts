@@ -1,6 +1,7 @@
 import { alike } from "../notation/document/keys.js";
 import { nearest } from "../notation/document/nearest.js";
 import { type Finding, type PathPart, quote } from "../notation/document/problem.js";
+import { type Catalogue, namesUnder } from "../notation/presets/presets.js";
 
 interface NamedModes {
   readonly path: readonly PathPart[];
@@ -37,6 +38,10 @@ export const listHomonyms = (data: unknown): string[] =>
     for (const word of Object.keys(modes).map(alike)) counts.set(word, (counts.get(word) ?? 0) + 1);
     return Object.keys(modes).filter((name) => counts.get(alike(name))! > 1);
   });
+
+/** Lists the failure modes whose name always means the preset. `gpu` is not one: with a life of its own it is a custom mode. */
+export const listReservedModes = (catalogue: Catalogue): string[] =>
+  namesUnder(catalogue, "failures").filter((name) => !catalogue.presets.has(`failures.${name}.customIfLifeGiven`));
 
 /** The preset failure mode that a name resembles, if any. */
 export const findSimilarMode = (name: string, presets: readonly string[]): string | undefined =>

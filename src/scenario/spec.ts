@@ -85,10 +85,14 @@ function modesOf(
 function modeOf(written: Written, name: string, mode: WrittenMode, context: Context): FailureModeSpec {
   const { defaults } = context;
   const preset = (field: string) => `failures.${name}.${field}`;
+  // A preset that records one fleet gives way as soon as the scenario describes its own failure rate or repairs.
+  const isReplaced =
+    defaults.has(preset("customIfLifeGiven")) &&
+    (mode.life ?? mode.every ?? written.repair ?? written.repairContract) !== undefined;
+  const hasPreset = (field: string): boolean => !isReplaced && defaults.has(preset(field));
   const own = (field: "detection" | "repair"): LawNotation | undefined =>
-    mode[field] ?? (defaults.has(preset(field)) ? defaults.law(preset(field), preset(field)) : undefined);
-  const crew = () =>
-    defaults.flag(preset("crew"), defaults.has(preset("crew")) ? preset("crew") : "operations.needsCrew");
+    mode[field] ?? (hasPreset(field) ? defaults.law(preset(field), preset(field)) : undefined);
+  const crew = () => defaults.flag(preset("crew"), hasPreset("crew") ? preset("crew") : "operations.needsCrew");
   const recovery = () =>
     defaults.has(preset("recovery")) ? defaults.word(preset("recovery"), preset("recovery")) : "failover";
   const restarts = typeof mode.recovery === "object" ? mode.recovery : undefined;

@@ -30,6 +30,7 @@ export const warningsAtSight = (scenario: Scenario, design: Design): Warning[] =
   ...undecidable(scenario, design),
   ...overloadAfterOneLoss(scenario),
   ...withoutCopy(scenario, design),
+  ...warnOfOrdinaryServers(scenario),
 ];
 
 /** What people get wrong, said before the figures. */
@@ -113,6 +114,17 @@ function withoutCopy({ state, spec }: Scenario, { recoveryPoint }: Design): Warn
       text: "the data has no copy: what was on a lost disk is lost for good (backup:, or state: stateless)",
     },
   ];
+}
+
+/** Warns when a training job runs on the failure rate of servers without GPUs. */
+function warnOfOrdinaryServers({ spec, assumptions }: Scenario): Warning[] {
+  const isAssumed = assumptions.some(({ what }) => what === "failures.hardware.life");
+  const hasGpus = spec.classes.some(({ modes }) => modes.some(({ name }) => /gpu/i.test(name)));
+  if (spec.checkpoints === undefined || !isAssumed || hasGpus) return [];
+  const text =
+    "these are ordinary servers; GPU servers fail 27 times as often. Write node: {failures: {gpu: {}, os: {}, application: {}}}, " +
+    "add spares, and set their price: prices: {like: cloud, instance: $55/h}";
+  return [{ code: "no-gpu-failures", text }];
 }
 
 /** An objective for what cannot happen here is neither met nor missed. */
