@@ -2,7 +2,9 @@ import { z } from "zod";
 import { DISRUPTION_CLASSES } from "../cluster/disruption/disruptionClass.js";
 import { estimate, number, text, texts } from "../figures/forms.js";
 import { OBJECTIVE_NAMES } from "../objectives/registry.js";
+import { SAFEGUARDS } from "../scenario/prices/safeguardsSchema.js";
 import { resultSchema, verdict } from "./result.js";
+import { safeguardsSchema } from "./safeguards.js";
 
 const named = {
   id: text,
@@ -143,6 +145,7 @@ const judged = z.object({
     })
     .nullable()
     .describe("The 95th percentile of simulated years: one in twenty is worse. Null for what is not feasible."),
+  safeguards: safeguardsSchema.exactOptional(),
   warnings: resultSchema.shape.warnings,
 });
 
@@ -186,6 +189,7 @@ export const planSchema = z
         takesForGranted: texts.describe(
           "What it takes for granted beside what is bought: a vote at a third site, a person who declares, what was set.",
         ),
+        safeguards: safeguardsSchema.exactOptional(),
         purchases: z.array(purchase).describe("What all copies take."),
         growing: growing
           .nullable()
@@ -220,6 +224,10 @@ export const planSchema = z
         relaxations: z
           .array(relaxation)
           .describe("Objectives that could give, nearest first; then constraints that could go."),
+        waiver: z
+          .object({ safeguard: z.enum(SAFEGUARDS), to: text, text })
+          .exactOptional()
+          .describe("What would meet the requirements if a safeguard that a constraint rules out were waived."),
         searchEnd: text
           .nullable()
           .describe("Where the search for more nodes ended; null where their number was given."),

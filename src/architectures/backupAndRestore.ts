@@ -1,3 +1,4 @@
+import { allowForFailedRestore } from "../cluster/repair/failedRestores.js";
 import type { Architecture } from "./architecture.js";
 import { needWithin, nobodyToAgreeWith, oneNode, oneNodeCarriesLoad } from "./demands.js";
 import { hostedSlots } from "./hostedSlots.js";
@@ -15,7 +16,7 @@ export const backupAndRestore: Architecture = {
     ...nobodyToAgreeWith(spec, "backup-and-restore"),
   ],
   design: (spec) => ({
-    model: hostedSlots(spec, 1, spec.backup),
+    model: hostedSlots(spec, 1, { ...spec.backup, restore: allowForFailedRestore(spec.backup.restore, spec.backup) }),
     understood: "1 server and a script that rebuilds it from its last backup",
     recoveryPoint: "backup",
     buys: { clusteredNodes: 0, loadBalancers: 0, dataCopies: 1, backup: true, staffHours: 20 },

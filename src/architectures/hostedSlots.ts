@@ -5,6 +5,7 @@ import { partReplacements } from "../cluster/maintenance/partReplacements.js";
 import { membershipPlan } from "../cluster/membership/membershipPlan.js";
 import { clusterModel } from "../cluster/model.js";
 import { asSaid, type Plant } from "../cluster/plant.js";
+import { allowForFailedRestore } from "../cluster/repair/failedRestores.js";
 import type { ClusterSpec } from "../cluster/spec.js";
 import type { Model } from "../kernel/model.js";
 
@@ -22,15 +23,17 @@ export const needAsked = ({ need, load }: ClusterSpec): number | undefined => ne
 
 /** What a plant takes from the specification as it is. */
 export function common(spec: ClusterSpec): Omit<Plant, "slots" | "need" | "hosting"> {
+  const { storage, corruption, backup } = spec;
   return {
     ...asSaid(spec),
+    storage: storage && { ...storage, restore: allowForFailedRestore(storage.restore, backup) },
     ...untilServing(spec),
     replay: spec.volume?.replay,
     membership: membershipPlan(spec),
     backupIn: spec.backup.domain,
     needAlways: spec.need,
     disruptions: [
-      ...(spec.corruption ? [spec.corruption] : []),
+      ...(corruption ? [{ ...corruption, mended: allowForFailedRestore(corruption.mended, backup) }] : []),
       ...(spec.disruptions ?? []),
       ...standstills(spec.maintenance),
     ],

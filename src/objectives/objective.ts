@@ -142,6 +142,7 @@ export interface Purchase {
     readonly spec: ClusterSpec;
     readonly state: "stateless" | "stateful";
     readonly prices: { readonly currency: string };
+    readonly needs?: { readonly safeguards?: { readonly required?: boolean | undefined } | undefined } | undefined;
   };
   /** Money a year. */
   readonly infrastructure: number;

@@ -6,7 +6,7 @@ import { missOf } from "./bound.js";
 import { type AskedTime, byClass, timesIn } from "./byClass.js";
 import { formatFewObservations } from "./evidence.js";
 import { withoutCopy } from "./loss/losses.js";
-import { type Common, type Known, type Miss, NEAR, type Objective, type Recovery } from "./objective.js";
+import { type Common, type Known, type Miss, NEAR, type Objective, type Recovery, type Purchase } from "./objective.js";
 import { explainSlowRerouting } from "./rerouting.js";
 import type { RtoResult } from "./results.js";
 import { rowsOfTimes } from "./times.js";
@@ -60,11 +60,13 @@ export const rto = {
   unfit(asked, purchase, terms: Common & { readonly rpo?: AskedTime | undefined }) {
     const lost = withoutCopy(purchase);
     if (lost && (lost.isKept || terms.rpo === undefined)) return lost.text;
+    if (lacksRebuild(purchase)) return `it has ${NO_REBUILD}`;
     return explainSlowRerouting(purchase.design.model, asked, terms)[0];
   },
   judge(asked, known, { compliance }) {
-    if (withoutCopy(known)) {
-      const row = { name: "rto", asked: allMostly(asked, compliance), got: "no copy to recover from" };
+    if (withoutCopy(known) || lacksRebuild(known)) {
+      const got = lacksRebuild(known) ? NO_REBUILD : "no copy to recover from";
+      const row = { name: "rto", asked: allMostly(asked, compliance), got };
       return { verdict: null, misses: [], held: () => [{ ...row, verdict: "missed" }], reasons: () => [] };
     }
     const recoveries = timesIn(asked).map((time) => known.recovery(time, compliance));
@@ -111,4 +113,11 @@ const needed = (compliance: Compliance): string => `${share(exactly(shareAsked(c
 export function untilText({ at }: RtoResult): string {
   if (at === null) return "";
   return at === "clients" ? " until clients are back" : " until it serves again";
+}
+
+const NO_REBUILD = "no procedure to rebuild a lost server";
+
+/** Whether this is a single server with safeguards: its storage and backup keep the data, but nothing replaces the server. */
+function lacksRebuild({ scenario: { spec, needs }, design }: Purchase): boolean {
+  return spec.nodes === 1 && design.recoveryPoint === "shared" && needs?.safeguards?.required === true;
 }

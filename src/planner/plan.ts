@@ -31,6 +31,8 @@ import { type Asked, checkSize, type Question, readQuestion } from "./question.j
 import { shortlist } from "./race/shortlist.js";
 import { reasonsFor } from "./reasons.js";
 import { obstacleOf } from "./relax.js";
+import { explainSafeguards } from "./safeguards/safeguardsText.js";
+import { findWaiver } from "./safeguards/waiver.js";
 import { bettered, settingsOpen } from "./settings/bettered.js";
 import { grantedBy, warningsBeside } from "./told/granted.js";
 import { judgedOf, named, tied } from "./told/judged.js";
@@ -58,6 +60,7 @@ export function plan(
     ? null
     : {
         ...obstacleOf(market, terms, liftingsOf(asked, all, market, terms), nearestOf(asked, unfit)),
+        ...findWaiver(asked, unfit, terms),
         searchEnd: searchEnd(asked, all),
       };
   const choices = choicesOf({ market, terms, advice: chosen?.candidate, obstacle, today });
@@ -96,6 +99,7 @@ export function plan(
       ...(chosen
         ? explainPricing(chosen.candidate.scenario, chosen.candidate.design.model, chosen.measured.figures)
         : []),
+      ...(chosen ? explainSafeguards(chosen.candidate) : []),
       ...unheard(
         asked,
         all,
@@ -203,6 +207,7 @@ function recommendationOf(
         ? [`downtime costs ${asked.idlePrice.value}, the price of the idle nodes (--downtime-cost)`]
         : []),
     ],
+    safeguards: candidate.safeguards,
     purchases: purchasesFor(candidate),
     growing: growingOf(asked, candidate, terms),
     strategy: candidate.strategy,

@@ -5,6 +5,7 @@ import { optionRows, optionTexts } from "./options/optionsText.js";
 import type { PlanResult } from "./planResult.js";
 import { advice, BAD_YEAR_NOTE, badYears, table as candidateRows, obstacles } from "./planText.js";
 import { growingRows } from "./purchase/purchasesText.js";
+import { formatSafeguards, listWaysOut } from "./safeguards/safeguardsText.js";
 
 /** The report of `plan`. */
 export function planReport(plan: PlanResult): Report {
@@ -32,10 +33,11 @@ export function planReport(plan: PlanResult): Report {
       objectives: [
         ...objectiveTable(chosen ? plan.options[0]!.objectives : []),
         ...list("What stands in the way:", obstacles(plan)),
-        ...list("What would be enough:", obstacle?.relaxations.map(({ text }) => text) ?? []),
+        ...list("What would be enough:", listWaysOut(obstacle)),
         ...list("The advice would change if:", recommendation?.wouldChangeIf.map(({ text }) => text) ?? []),
       ],
       architecture: [
+        ...formatSafeguards(recommendation?.safeguards).map((line) => `${line}.`),
         ...list("Why:", recommendation?.reasons ?? []),
         ...list("Equally good:", recommendation?.ties ?? []),
         ...list("What there is to choose:", optionTexts(plan)),

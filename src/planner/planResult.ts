@@ -1,9 +1,11 @@
 import type { Estimate, Insight, Method, Result } from "../answers/result.js";
+import type { Safeguards } from "../answers/safeguards.js";
 import type { Architecture } from "../architectures/architecture.js";
 import type { DisruptionClass } from "../cluster/disruption/disruptionClass.js";
 import type { Held } from "../objectives/objective.js";
 import type { ObjectiveName } from "../objectives/registry.js";
 import type { Verdict } from "../objectives/results.js";
+import type { Safeguard } from "../scenario/prices/safeguardsSchema.js";
 
 /** A purchase by name: replay one copy of it with `run --arch … --nodes … --repair-contract …`. */
 export interface CandidateName {
@@ -106,6 +108,8 @@ export interface Obstacle {
   }[];
   /** Objectives that could give, nearest first; then constraints that could go. */
   readonly relaxations: readonly Relaxation[];
+  /** What would meet the requirements if a safeguard that a constraint rules out were waived. */
+  readonly waiver?: { readonly safeguard: Safeguard; readonly to: string; readonly text: string };
   /** Where the search for more nodes ended; null where their number was given. */
   readonly searchEnd: string | null;
   readonly text: string;
@@ -146,6 +150,8 @@ export interface Judged extends CandidateName {
     readonly total: Estimate | null;
     readonly simulatedYears: number;
   } | null;
+  /** Absent in plans that an earlier release saved. */
+  readonly safeguards?: Safeguards;
   /** What people get wrong. */
   readonly warnings: Result["warnings"];
 }
@@ -223,6 +229,8 @@ export interface PlanResult {
     readonly scenario: Readonly<Record<string, unknown>>;
     /** What it takes for granted beside what is bought: a vote at a third site, a person who declares, what was set. */
     readonly takesForGranted: readonly string[];
+    /** Its fencing or witness, storage or replica, and backup. Absent in plans that an earlier release saved. */
+    readonly safeguards?: Safeguards;
     /** What all copies take. */
     readonly purchases: readonly Purchase[];
     /** Null where the demand takes as many nodes now as at the end. */

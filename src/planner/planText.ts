@@ -10,6 +10,7 @@ import { nameOf } from "./market/names.js";
 import { LOAD_COLUMNS, loadCells, optionRows, optionTexts } from "./options/optionsText.js";
 import type { Judged, PlanResult } from "./planResult.js";
 import { excluding, label } from "./relax.js";
+import { formatSafeguards, listWaysOut } from "./safeguards/safeguardsText.js";
 import { unheardIn } from "./told/unheard.js";
 
 const STRATEGIES = {
@@ -36,6 +37,7 @@ export function briefPlan(plan: PlanResult, style: Style): string {
   const unused = unheardIn(plan.notes);
   const head = wrapped(advice(plan), width, 2).map((line) => paint.bold(line));
   const body = [
+    ...formatSafeguards(recommendation?.safeguards).flatMap((line) => wrapped(line, width, 2)),
     ...searched(plan).map((line) => cut(line, width)),
     ...list("Why", recommendation?.reasons ?? []),
     // A rebuild is done by people anyhow.
@@ -45,7 +47,7 @@ export function briefPlan(plan: PlanResult, style: Style): string {
     ),
     ...list("This would change if", recommendation?.wouldChangeIf.map(({ text }) => text) ?? []),
     ...list("What stands in the way", obstacles(plan)),
-    ...list("What would be enough", obstacle?.relaxations.map(({ text }) => text) ?? []),
+    ...list("What would be enough", listWaysOut(obstacle)),
     ...(options.length > 0 ? list("Options", options) : closest(plan, paint, width)),
     ...tooClose(plan, width).map((line) => cut(line, width)),
     ...(unused.length > 0 ? [cut(`Not used (--details says why): ${unused.join(", ")}`, width)] : []),
@@ -88,6 +90,7 @@ export function planText(plan: PlanResult, style: Style): string {
     lines.length === 0 ? [] : ["", paint.bold(title), ...lines];
   return [
     paint.bold(advice(plan)),
+    ...formatSafeguards(plan.recommendation?.safeguards).flatMap((line) => wrapped(line, width, 2)),
     ...warningsText({ warnings: plan.recommendation?.warnings ?? [] }, paint, width),
     ...searched(plan),
     ...section("Why", listed(plan.recommendation?.reasons ?? [], width)),
@@ -95,7 +98,7 @@ export function planText(plan: PlanResult, style: Style): string {
     ...section("Equally good", listed(plan.recommendation?.ties ?? [], width)),
     ...section("This would change if", listed(plan.recommendation?.wouldChangeIf.map(({ text }) => text) ?? [], width)),
     ...section("What stands in the way", listed(obstacles(plan), width)),
-    ...section("What would be enough", listed(plan.obstacle?.relaxations.map(({ text }) => text) ?? [], width)),
+    ...section("What would be enough", listed(listWaysOut(plan.obstacle), width)),
     ...section("Options", optionsText(plan, width)),
     ...leversText(plan, paint, width),
     ...section("A bad year", badYearText(plan, width)),

@@ -14,6 +14,12 @@ export interface PartitionRules {
   readonly hasConfigurableQuorum?: boolean;
   /** What the platform leaves open, if it does not settle who writes. Continues a sentence that begins with its name. */
   readonly leavesOpen?: string;
+  /** True if a provider runs the arbiter and the fencing as part of the service. */
+  readonly isManaged?: boolean;
+  /** True if the platform switches a lost node off, so that each node needs a fence device. */
+  readonly usesFenceDevices?: boolean;
+  /** Settings with which the old primary stops, where the defaults let it write on. */
+  readonly singleWriterSettings?: Readonly<Record<string, string>>;
 }
 
 /** The nodes vote. If the platform's settings count more voters than there are nodes, the others break ties from outside. */
@@ -31,7 +37,7 @@ const arbitrated = (arbiter: string, oldPrimary: OldPrimary = "stops"): Partitio
 const balanced = (): PartitionRules => arbitrated("the load balancer");
 /** With dynamic quorum the larger side goes on, down to the last node. A pair is taken to have a witness. */
 const windowsCluster = (): PartitionRules => arbitrated("the quorum witness");
-const managed = (): PartitionRules => arbitrated("the provider's control plane");
+const managed = (): PartitionRules => ({ ...arbitrated("the provider's control plane"), isManaged: true });
 
 /** For software that tracks membership and has no say in what runs on it. */
 const membershipOnly = (decidedBy: PartitionRules["decidedBy"], leavesOpen: string): PartitionRules => ({
@@ -87,6 +93,7 @@ const RULES: { readonly [Name in Platform]: (settings: SettingsOf<Name>, nodes: 
       two_node: fencing > 0 ? { arbiter: "the fence device" } : ("nobody" as const),
     }[quorum],
     oldPrimary: fencing > 0 ? "stops" : "stopsWithoutQuorum",
+    usesFenceDevices: fencing > 0,
     needsReconciling: true,
     hasConfigurableQuorum: true,
   }),
@@ -97,7 +104,11 @@ const RULES: { readonly [Name in Platform]: (settings: SettingsOf<Name>, nodes: 
   // The pod runs on until its kubelet hears of the eviction. A volume is detached, or its node switched off, before it moves.
   kubernetes: ({ workload, freedBy }) => {
     const runsTwice = workload === "deployment" || (workload === "statefulset" && freedBy !== "outOfServiceTaint");
-    return arbitrated("the control plane", runsTwice ? "keepsWriting" : "stops");
+    return {
+      ...arbitrated("the control plane", runsTwice ? "keepsWriting" : "stops"),
+      usesFenceDevices: freedBy === "outOfServiceTaint",
+      singleWriterSettings: { workload: "statefulset", freedBy: "outOfServiceTaint" },
+    };
   },
   nomad: () => arbitrated("the Nomad servers", "keepsWriting"),
   haproxy: balanced,

@@ -7,6 +7,7 @@ import { plus } from "../kernel/estimators/estimates.js";
 import { YEAR } from "../readings/simulate/observers/observation.js";
 import type { Price, Scenario } from "../scenario/scenario.js";
 import { BAD_YEAR, estimateLostWork, estimatePaidShare, expectedShortfall, outageCosts } from "./outageCost.js";
+import { countSafeguardItems } from "./safeguardItems.js";
 
 const TERABYTE = 1e12;
 /** Data kept on backup storage when nobody says how much, in terabytes. */
@@ -86,6 +87,7 @@ export function itemsOf(scenario: Scenario, design: Bought): Item[] {
     staffHour: buys.staffHours + staffHours,
     logArchive: spec.backup.logs ? 1 : 0,
     snapshots: spec.backup.snapshots ? size / TERABYTE : 0,
+    ...countSafeguardItems(scenario, design, size / TERABYTE),
   };
   const asSold = ({ per }: Price): number => (per === "node" ? spec.nodes : 1);
   const found = Object.entries(items).map(([name, price]): Item => {

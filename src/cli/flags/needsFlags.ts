@@ -68,6 +68,11 @@ const FIELDS: Readonly<Record<string, NeedFlag>> = {
     field: "needs.constraints.settings",
     describe: "false: backups, drills, timeouts and who declares a loss stay as they are",
   },
+  waive: {
+    field: "needs.safeguards.waive",
+    describe: "safeguards to go without, at a named risk: fencing,storage,backup",
+    list: true,
+  },
   "automatic-site-failover": {
     field: "needs.constraints.automaticSiteFailover",
     describe: "false: a person declares that a site is lost",

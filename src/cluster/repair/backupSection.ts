@@ -1,6 +1,6 @@
 import { z } from "zod";
 import type { Law } from "../../kernel/law.js";
-import { block, duration } from "../../notation/document/fields.js";
+import { block, duration, share } from "../../notation/document/fields.js";
 import type { Finding } from "../../notation/document/problem.js";
 import { lawOf } from "../../notation/laws/law.js";
 import { law } from "../../notation/laws/lawNotation.js";
@@ -32,6 +32,8 @@ export interface BackupSpec extends Interval {
   readonly provision: Law;
   /** The data is restored and the service started. */
   readonly restore: Law;
+  /** Probability that a restore works at the first attempt; absent = it always does. */
+  readonly success?: number;
 }
 
 /** What data is recovered from, and how old that gets. */
@@ -75,6 +77,9 @@ const schema = block({
   declare: law.optional().describe("A person notices and decides to rebuild."),
   provision: law.optional().describe("A new machine is made ready."),
   restore: law.optional().describe("The data is restored and the service started."),
+  success: share
+    .optional()
+    .describe("Probability that a restore works; one that fails is repeated from another copy. Default: 100%."),
 }).describe("Backups, and how a lost server is rebuilt from one.");
 
 type Document = {
@@ -111,6 +116,7 @@ export const backup = section({
       declare: lawOf(written.declare ?? defaults.law("backup.declare", "backup.declare")),
       provision: lawOf(written.provision ?? defaults.law("backup.provision", "backup.provision")),
       restore: lawOf(written.restore ?? defaults.law("backup.restore", "backup.restore")),
+      ...(written.success !== undefined && { success: written.success }),
     };
   },
   findings({ backup: written = {}, sites }: Document): Finding[] {

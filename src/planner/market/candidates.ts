@@ -1,3 +1,4 @@
+import type { Safeguards } from "../../answers/safeguards.js";
 import type { Architecture, Design } from "../../architectures/architecture.js";
 import { ARCHITECTURES, architectureNamed } from "../../architectures/registry.js";
 import { neededAtMost } from "../../cluster/demands/loadPeriods.js";
@@ -7,6 +8,7 @@ import { doesOneJob } from "../../cluster/traits.js";
 import { periodOf } from "../../objectives/moneyPer.js";
 import type { Purchase } from "../../objectives/objective.js";
 import { contractsOf, listOf, priceListName } from "../../scenario/prices/prices.js";
+import type { Safeguard } from "../../scenario/prices/safeguardsSchema.js";
 import type { Scenario } from "../../scenario/scenario.js";
 import { designOf } from "../../study/answer.js";
 import { infrastructureLines } from "../../study/cost.js";
@@ -14,6 +16,10 @@ import { block, type Document } from "../document.js";
 import { underLoadOf } from "../measure/underLoad.js";
 import type { CandidateName, UnderLoad } from "../planResult.js";
 import { type Asked, scenarioWith } from "../question.js";
+import { addSafeguards } from "../safeguards/addSafeguards.js";
+import { listSafeguards } from "../safeguards/listSafeguards.js";
+import { findRequiredSafeguards } from "../safeguards/policy.js";
+import { explainUnsafe, isUnsafe } from "../safeguards/unsafe.js";
 import { arbiters } from "../ways/arbiters.js";
 import { checkpoints } from "../ways/checkpoints.js";
 import { copies } from "../ways/copies.js";
@@ -41,6 +47,7 @@ export interface Candidate extends CandidateName {
   readonly roundTrip: number;
   /** Null where nothing is said of the demand. */
   readonly underLoad: UnderLoad | null;
+  readonly safeguards: Safeguards;
   /** The same as one would have it anyway, and what was set on it; absent: nothing was. */
   readonly plain?: Candidate;
   readonly set?: Way;
@@ -66,7 +73,11 @@ export function candidatesFor(asked: Asked): { readonly candidates: Candidate[];
     const found = tried.filter((one): one is Candidate => typeof one !== "string");
     const whys = tried.filter((one): one is string => typeof one === "string");
     candidates.push(...found);
-    const missing = found.length > 0 ? leftOut(asked, architecture) : [barred ?? whys[0] ?? "no number of nodes fits"];
+    const unsafe = [...new Set(whys.filter(isUnsafe))];
+    const missing =
+      found.length > 0
+        ? [...leftOut(asked, architecture), ...unsafe]
+        : [barred ?? unsafe[0] ?? whys[0] ?? "no number of nodes fits"];
     unfit.push(...missing.map((why) => ({ architecture: architecture.name, why })));
   }
   return { candidates, unfit };
@@ -117,10 +128,9 @@ export function purchasesOf(
 export function withWay(asked: Asked, plain: Candidate, set: Way): Candidate | undefined {
   const { architecture, nodes, settings: words, changes, roundTrip, repairContract } = plain;
   const way = both({ words, changes, roundTrip }, set);
-  const found = candidateOf(asked, architectureNamed(architecture)!, nodes, way, {
-    words: repairContract,
-    changes: {},
-  });
+  const contract = { words: repairContract, changes: {} };
+  const added = plain.safeguards.included.filter((one) => one.added).map(({ name }) => name);
+  const found = candidateOf(asked, architectureNamed(architecture)!, nodes, way, contract, added);
   return typeof found === "string" ? undefined : { ...found, plain, set };
 }
 
@@ -226,11 +236,14 @@ function candidateOf(
   nodes: number,
   way: Way,
   contract: Way,
+  alreadyAdded: readonly Safeguard[] = [],
 ): Candidate | string {
   const { name } = architecture;
-  const changes = { ...way.changes, ...contract.changes, architecture: name, nodes };
-  const read = scenarioWith(asked, changes);
-  if ("problems" in read) return read.problems[0]?.message ?? "cannot be read";
+  const chosen = { ...way.changes, ...contract.changes, architecture: name, nodes };
+  const { changes, added } = addSafeguards(asked, architecture, nodes, chosen);
+  const parsed = scenarioWith(asked, changes);
+  if ("problems" in parsed) return parsed.problems[0]?.message ?? "cannot be read";
+  const read = { ...parsed, needs: { ...parsed.needs, safeguards: findRequiredSafeguards(asked) } };
   const fitted = designOf(sharesOneService(architecture, asked.base) ? withOneServing(read, asked) : read);
   if ("complaints" in fitted) return fitted.complaints.at(-1)?.message ?? "does not fit";
   const { scenario, design } = fitted;
@@ -240,6 +253,8 @@ function candidateOf(
   if (hostsSeveral(architecture, asked.base) && times > 1) return "several of it would share fewer spares than one";
   const most = asked.needs.constraints?.maxNodes ?? Number.POSITIVE_INFINITY;
   if (times * nodes > most) return `${times * nodes} nodes are more than the ${most} allowed`;
+  const unsafe = explainUnsafe(scenario);
+  if (unsafe) return unsafe;
   const lines = infrastructureLines(scenario, design);
   const infrastructure = times * lines.reduce((sum, { perYear }) => sum + perYear, 0);
   const words = [contract.words, way.words].filter((text) => text !== null);
@@ -258,6 +273,7 @@ function candidateOf(
     askedBy: periodsIn(asked.document),
     roundTrip: way.roundTrip ?? roundTripOf(asked, architecture, scenario),
     underLoad: underLoadOf(scenario, design),
+    safeguards: listSafeguards(scenario, design, [...added, ...alreadyAdded]),
   };
 }
 

@@ -6,6 +6,7 @@ import type { Today } from "../market/today.js";
 import { heldTo, judge, only, type Terms } from "../measure/judge.js";
 import type { Gauge } from "../measure/measure.js";
 import type { Judged, Obstacle, Option, OptionKind } from "../planResult.js";
+import { formatAdditions } from "../safeguards/safeguardsText.js";
 import { changesFrom } from "./changes.js";
 
 /** What options are looked for in, and what was found before. */
@@ -38,7 +39,7 @@ export function optionOf(
 ): Omit<Option, keyof Judged | "is"> {
   const { unavailability, phases, origins } = gauge.measure(candidate);
   return {
-    changes: today && changesFrom(today.name, candidate).texts,
+    changes: today && [...changesFrom(today.name, candidate).texts, ...formatAdditions(candidate.safeguards)],
     objectives: heldTo(gauge, candidate, terms).flatMap((one) => one.held()),
     nines: nines(unavailability),
     downtimeByPhase: phases,

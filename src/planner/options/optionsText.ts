@@ -29,7 +29,8 @@ function sentence(option: Option, kinds: readonly OptionKind[], currency: string
   const what = isChange && option.changes?.length ? toDo(option) : nameOf(option);
   const figures = `${sum(option.infrastructure, currency)} a year and ${duration(option.downtimePerYear)} down`;
   const does = option.feasible ? "" : `; but ${option.why[0]}`;
-  return `${names}: ${what}, at ${figures}${does}`;
+  const assumed = !isChange && option.is.includes("today") && option.changes?.length ? ` (${toDo(option)})` : "";
+  return `${names}: ${what}${assumed}, at ${figures}${does}`;
 }
 
 const toDo = ({ changes }: Option): string => (changes?.length ? changes.join(", ") : "nothing to change");

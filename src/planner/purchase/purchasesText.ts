@@ -3,6 +3,7 @@ import { sum } from "../../notation/words/numbers.js";
 import { columns, listed, paintOf, type Style, wrapped } from "../../report/words/layout.js";
 import { nameOf } from "../market/names.js";
 import type { Growing, PlanResult, Purchase } from "../planResult.js";
+import { formatSafeguards } from "../safeguards/safeguardsText.js";
 
 /** The date so many seconds from now. */
 type DateAfter = (seconds: number) => string;
@@ -38,6 +39,7 @@ export function purchasesText(
   const closing = `${sum(first, currency)} in the first year; ${sum(yearly, currency)} a year over the lives of what is bought.`;
   return [
     ...wrapped(`To buy for ${nameOf(candidate)}`, style.width, 2).map((line) => paint.bold(line)),
+    ...formatSafeguards(recommendation.safeguards).flatMap((line) => wrapped(line, style.width, 2)),
     ...columns([["", "how many", "each", "together", "when"], ...rows]),
     ...wrapped(closing, style.width),
     ...(growing

@@ -30,7 +30,7 @@ export function scenarioOf(asked: Asked, { changes, scenario }: Candidate): Docu
     }),
     objectives: filled({ ...block(document.objectives), ...objectives }),
     requests: requestsOf(asked),
-    needs: data && { data },
+    needs: filled({ data, safeguards: scenario.needs?.safeguards }),
     downtimeCost: downtimeCost ?? document.downtimeCost,
     slaCredit: slaCredit ?? document.slaCredit,
     horizon: horizon ?? document.horizon,

@@ -1,6 +1,7 @@
 import { commentedYaml } from "../../notation/document/commentedYaml.js";
 import { nameOf } from "../market/names.js";
 import type { PlanResult } from "../planResult.js";
+import { formatSafeguards } from "../safeguards/safeguardsText.js";
 
 const COMMENTS: Readonly<Record<string, string>> = {
   architecture: "the advice",
@@ -13,7 +14,7 @@ const COMMENTS: Readonly<Record<string, string>> = {
 interface Advised extends Pick<PlanResult, "scenario"> {
   readonly recommendation: Pick<
     NonNullable<PlanResult["recommendation"]>,
-    "candidate" | "scenario" | "takesForGranted"
+    "candidate" | "scenario" | "takesForGranted" | "safeguards"
   > | null;
 }
 
@@ -26,6 +27,7 @@ export function scenarioText({ scenario, recommendation }: Advised): string | nu
     `What hasim plan advises for: ${scenario}`,
     `${nameOf(candidate)}.`,
     ...(copies > 1 ? [`This is one of the ${copies}: each is for its own service.`] : []),
+    ...formatSafeguards(recommendation.safeguards).map((line) => `${line}.`),
     ...recommendation.takesForGranted.map((what) => `It takes for granted: ${what}.`),
     "Held against the same needs by: hasim run, with this file.",
   ];

@@ -51,6 +51,7 @@ export function judgedOf(market: Market, judgement: Judgement, chosen: Judgement
     rpo: found.rpo?.verdict ?? null,
     kept: found.rto?.kept ?? null,
     badYear: feasible ? badYearOf(market, candidate, terms, chosen === judgement ? 1 : 0) : null,
+    safeguards: candidate.safeguards,
     warnings: measured.warnings,
   };
 }

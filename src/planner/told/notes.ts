@@ -1,5 +1,6 @@
 import { exactly } from "../../kernel/estimators/estimates.js";
 import { count } from "../../notation/words/numbers.js";
+import { requiresSafeguard } from "../../scenario/prices/safeguardsSchema.js";
 import type { Candidate } from "../market/candidates.js";
 import type { Judgement } from "../measure/judge.js";
 import type { Search } from "../planResult.js";
@@ -61,7 +62,10 @@ export function notesOf({ notes, services, base, document, needs }: Asked, judge
     ...(base.downtimeCost || base.slaCredit
       ? []
       : ["downtime has no price here, so it does not weigh in the cost (--downtime-cost)"]),
-    ...(base.state === "stateful" && !base.spec.storage && !base.spec.replication
+    ...(base.state === "stateful" &&
+    !base.spec.storage &&
+    !base.spec.replication &&
+    !requiresSafeguard(judgements[0]?.candidate.scenario.needs?.safeguards, "storage")
       ? ["a standby is taken to reach the same data; that storage does not fail in this model"]
       : []),
   ];

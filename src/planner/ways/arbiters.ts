@@ -1,6 +1,8 @@
 import type { Traits } from "../../cluster/traits.js";
+import { requiresSafeguard } from "../../scenario/prices/safeguardsSchema.js";
 import type { Document } from "../document.js";
 import type { Asked } from "../question.js";
+import { findRequiredSafeguards } from "../safeguards/policy.js";
 import { AS_IT_IS, type Varied, type Way } from "./way.js";
 
 export const whoDecides: Varied = {
@@ -18,7 +20,8 @@ interface Rack {
  * Who decides between two nodes that do not hear each other, where a network is said to fail and nobody is said to decide. Nodes are
  * spread over the racks there are. Of two sites a person decides which one is lost, or a vote at a third one.
  */
-export function arbiters({ document, needs }: Asked, design: Traits, nodes: number): readonly Way[] {
+export function arbiters(asked: Asked, design: Traits, nodes: number): readonly Way[] {
+  const { document, needs } = asked;
   const { third } = needs.sites ?? {};
   const { automaticSiteFailover, cloud } = needs.constraints ?? {};
   if (design.secondSite && third && automaticSiteFailover !== false) {
@@ -32,8 +35,9 @@ export function arbiters({ document, needs }: Asked, design: Traits, nodes: numb
   const isOpen = document.quorum === undefined && document.fencing === undefined;
   if (!isOpen || nodes !== 2) return [{ words: null, changes: { network } }];
   const witness = { policy: "majority", witness: { kind: cloud === false ? "node" : "cloud" } };
+  const mustDecide = requiresSafeguard(findRequiredSafeguards(asked), "fencing");
   return [
-    { words: null, changes: { network } },
+    ...(mustDecide ? [] : [{ words: null, changes: { network } }]),
     ...(third === false ? [] : [{ words: "a witness", changes: { network, quorum: witness } }]),
     { words: "fencing", changes: { network, fencing: {} } },
   ];

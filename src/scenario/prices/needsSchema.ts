@@ -17,6 +17,7 @@ import { latencyP99 } from "../../objectives/latencyP99.js";
 import { OTHER_NAMES, PLATFORMS, type Platform } from "../../platforms/registry.js";
 import { downtimeCost } from "./downtimeCost.js";
 import { prices } from "./pricesSchema.js";
+import { safeguards } from "./safeguardsSchema.js";
 import { sitesNeeded } from "./sitesNeeded.js";
 import { slaCredit } from "./slaCredit.js";
 
@@ -86,6 +87,7 @@ export const needs = block({
     .optional()
     .describe("From the start of one backup to the next, and how long one takes."),
   sites: sitesNeeded.optional(),
+  safeguards: safeguards.optional(),
   constraints: block({
     maxNodes: count.max(10_000).optional().describe("Most nodes to consider."),
     repairContracts: z.array(z.string()).min(1).optional().describe("Repair contracts to consider."),

@@ -1,0 +1,99 @@
+import type { Architecture } from "../../architectures/architecture.js";
+import { doesOneJob, spansSites } from "../../cluster/traits.js";
+import { type Platform, platformNamed } from "../../platforms/registry.js";
+import { requiresSafeguard, type Safeguard } from "../../scenario/prices/safeguardsSchema.js";
+import { block, type Document } from "../document.js";
+import type { Asked } from "../question.js";
+import { planPresets } from "../settings/setting.js";
+import type { Draft } from "./draft.js";
+import { findRequiredSafeguards } from "./policy.js";
+import { addSingleWriter } from "./singleWriter.js";
+
+/** The sections of a scenario that hold each safeguard. */
+const SECTIONS: Readonly<Record<Safeguard, readonly string[]>> = {
+  fencing: ["quorum", "fencing"],
+  storage: ["storage", "replication"],
+  backup: ["backup"],
+};
+
+/** Storage comes first: how a design keeps to one writer depends on where its data is. */
+const STEPS: readonly (readonly [Safeguard, (draft: Draft) => Document])[] = [
+  ["storage", addStorage],
+  ["storage", addPromotion],
+  ["fencing", addSingleWriter],
+  ["backup", addBackup],
+];
+
+/**
+ * Extends a candidate's changes to the scenario by the required safeguards that it lacks, and says which these were. There is one way to
+ * add each, so that safeguards do not multiply the candidates. Applying it to its own result changes nothing.
+ */
+export function addSafeguards(
+  asked: Asked,
+  architecture: Architecture,
+  nodes: number,
+  chosen: Document,
+): { readonly changes: Document; readonly added: readonly Safeguard[] } {
+  const required = findRequiredSafeguards(asked);
+  let changes = chosen;
+  const added: Safeguard[] = [];
+  for (const [safeguard, add] of STEPS.filter(([safeguard]) => requiresSafeguard(required, safeguard))) {
+    const document = { ...asked.document, ...changes };
+    const more = add({ asked, architecture, nodes, document });
+    const isNew = SECTIONS[safeguard].some(
+      (key) => key in more && (document[key] ?? block(document.needs)[key]) === undefined,
+    );
+    if (isNew) added.push(safeguard);
+    changes = { ...changes, ...more };
+  }
+  return { changes, added };
+}
+
+/** Gives a standby a synchronous replica, and designs whose nodes share their data a storage system that can fail. */
+function addStorage({ asked, architecture, nodes, document }: Draft): Document {
+  if (document.storage !== undefined || document.replication !== undefined) return {};
+  const platform = block(document.platform).name as Platform | undefined;
+  const hasOwnCopies = architecture.majorityDecides || (platform && platformNamed(platform).writtenEverywhere);
+  if ((hasOwnCopies && nodes > 1) || doesOneJob(architecture)) return {};
+  if (spansSites(architecture)) return addSiteReplica(asked, architecture, document);
+  if (architecture.standbysFollow && document.volume === undefined) return { replication: { mode: "sync" } };
+  const { backup } = asked.base.spec;
+  const isRented = (block(document.prices).like ?? document.prices) === "cloud";
+  const restore = block(document.backup).restore ?? planPresets(asked).nature("backup.restore");
+  const isRestoreTimed = asked.needs.data?.size !== undefined && asked.needs.data.restoreRate !== undefined;
+  return {
+    storage: {
+      kind: nodes === 1 && !isRented ? "raid" : "ceph",
+      restore: isRestoreTimed ? `${backup.restore.mean}s` : restore,
+    },
+  };
+}
+
+/** A replica that the plan designs is running, so promoting it is quicker than the default failover, which mounts and starts a service. */
+function addPromotion({ asked, architecture, document }: Draft): Document {
+  const hasReplica =
+    architecture.majorityDecides || (architecture.standbysFollow && document.replication !== undefined);
+  const specified = [
+    asked.document.replication,
+    document.takeover,
+    document.platform,
+    document.volume,
+    document.standby,
+  ];
+  if (!hasReplica || specified.some((section) => section !== undefined)) return {};
+  return { takeover: planPresets(asked).nature("safeguards.promotion") };
+}
+
+/** Writes out the asynchronous replica that a design with two sites has by default, unless `recovery.lag` describes it. */
+function addSiteReplica(asked: Asked, { secondSite }: Architecture, { recovery }: Document): Document {
+  if (block(recovery).lag !== undefined) return {};
+  return { replication: { mode: "async", ...(secondSite && { lag: planPresets(asked).nature("recovery.lag") }) } };
+}
+
+/** Adds a backup whose restore can fail, and keeps whatever the scenario and its needs say about it. */
+function addBackup({ asked, document }: Draft): Document {
+  const presets = planPresets(asked);
+  const defaults = { every: presets.nature("backup.every"), success: presets.nature("safeguards.backupSuccess") };
+  const needed = document.backup === asked.document.backup ? block(block(asked.document.needs).backup) : {};
+  return { backup: { ...defaults, ...block(document.backup), ...needed } };
+}

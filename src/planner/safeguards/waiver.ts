@@ -1,0 +1,30 @@
+import { requiresSafeguard } from "../../scenario/prices/safeguardsSchema.js";
+import { candidatesFor, type Unfit } from "../market/candidates.js";
+import { nameOf } from "../market/names.js";
+import { cheapest } from "../market/search.js";
+import type { Terms } from "../measure/judge.js";
+import { newGauge } from "../measure/measure.js";
+import type { Obstacle } from "../planResult.js";
+import type { Asked } from "../question.js";
+import { shortlist } from "../race/shortlist.js";
+import { settingsOpen } from "../settings/bettered.js";
+import { findRequiredSafeguards } from "./policy.js";
+import { isUnsafe } from "./unsafe.js";
+
+/**
+ * Finds the design that would meet the requirements if fencing were waived. It is looked for only where a constraint rules out a
+ * witness or a design, because a waiver is no advice for an objective that is merely tight.
+ */
+export function findWaiver(asked: Asked, unfit: readonly Unfit[], terms: Terms): Pick<Obstacle, "waiver"> {
+  const required = findRequiredSafeguards(asked);
+  const isConstrained = asked.needs.sites?.third === false || unfit.some(({ why }) => isUnsafe(why));
+  if (!requiresSafeguard(required, "fencing") || !isConstrained) return {};
+  const safeguards = { ...required, waive: [...(required?.waive ?? []), "fencing" as const] };
+  const waived = { ...asked, needs: { ...asked.needs, safeguards } };
+  const { candidates, level } = shortlist(candidatesFor(waived).candidates, terms, () => {});
+  const market = { candidates, gauge: newGauge(level), asked: settingsOpen(waived) };
+  const found = cheapest(market, terms, "thorough")?.candidate;
+  if (!found) return {};
+  const text = `--waive fencing, with ${nameOf(found)}: a network partition can then make two writers`;
+  return { waiver: { safeguard: "fencing", to: found.id, text } };
+}

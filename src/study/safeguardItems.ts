@@ -1,0 +1,38 @@
+import type { Design } from "../architectures/architecture.js";
+import { designsFor } from "../architectures/registry.js";
+import { findPartitionRules } from "../platforms/partitionRules.js";
+import { platformNamed } from "../platforms/registry.js";
+import { requiresSafeguard, type Safeguard } from "../scenario/prices/safeguardsSchema.js";
+import type { Scenario } from "../scenario/scenario.js";
+
+/** Whether the nodes have fence devices: by `fencing:`, as part of their platform, or for a scheduler that restarts their work. */
+export function hasFenceDevices({ spec, platform, architecture }: Scenario): boolean {
+  const { design } = designsFor(architecture);
+  if (spec.nodes < 2 || design.majorityDecides) return false;
+  const rules = platform && findPartitionRules(platform.name, platform.settings, spec.nodes);
+  return spec.fencing !== undefined || design.placesPods === true || rules?.usesFenceDevices === true;
+}
+
+/**
+ * Returns the quantities of the price items that safeguards take. They are paid for only where `needs.safeguards` requires them;
+ * otherwise the result is empty but for zeros.
+ * @param terabytes the size of one service's data.
+ */
+export function countSafeguardItems(
+  scenario: Scenario,
+  { buys, recoveryPoint }: Pick<Design, "buys" | "recoveryPoint">,
+  terabytes: number,
+): Readonly<Record<string, number>> {
+  const { spec, state, needs, platform } = scenario;
+  const requires = (safeguard: Safeguard): boolean =>
+    state === "stateful" && requiresSafeguard(needs?.safeguards, safeguard);
+  const copies = platform && platformNamed(platform.name).writtenEverywhere ? spec.nodes : buys.dataCopies;
+  // On shared storage each copy belongs to another service, and has a backup of its own.
+  const services = recoveryPoint === "shared" ? buys.dataCopies : 1;
+  return {
+    fencing: requires("fencing") && hasFenceDevices(scenario) ? spec.nodes : 0,
+    sharedStorage: requires("storage") && spec.storage && spec.nodes > 1 ? 1 : 0,
+    ...(requires("storage") && { dataStorage: terabytes * copies }),
+    ...(requires("backup") && { backupStorage: terabytes * services }),
+  };
+}
