@@ -42,6 +42,17 @@ const laws = z.object({
     .describe("By maximum likelihood, the best first."),
 });
 
+const interval = z.object({ median: number, low: number, high: number });
+
+const historyForecast = z.object({
+  seconds: number.describe("Length of the forecast period, which follows the history."),
+  level: number.describe("Probability that the period lies between low and high."),
+  downtime: interval.describe("Seconds in that period. Allows for chance, uncertain parameters and drift."),
+  availability: interval,
+  fittedDowntime: number.describe("Seconds in that period if the recorded availability simply continued."),
+  notes: texts,
+});
+
 /** The answer of `fit` as `--json` prints it. */
 export const fitSchema = z
   .object({
@@ -63,6 +74,7 @@ export const fitSchema = z
     life: laws.describe("From the end of an outage to the next."),
     repair: laws.describe("From its beginning to its end."),
     scenario: text.nullable().describe("YAML: the best laws with the means that were had; null without an outage."),
+    forecast: historyForecast.optional().describe("A prediction interval for the next period; only with --forecast."),
     notes: texts,
   })
   .describe("What a history of outages shows: times in seconds, rates a year of 8 766 h, shares of one.");
@@ -95,4 +107,6 @@ export const againstHistory = z
 
 /** What a history of outages shows; `hasim schema fit` says what each key means. */
 export interface Fit extends Filled<typeof fitSchema> {}
+/** The downtime to expect in the period after a history, with its prediction interval. */
+export interface HistoryForecast extends Filled<typeof historyForecast> {}
 export interface AgainstHistory extends Filled<typeof againstHistory> {}

@@ -20,10 +20,12 @@ const OPTIONS = [
   "hours",
   "days",
   "timezone",
+  "forecast",
 ];
 
 /**
- * Availability by month and the laws of life and repair, from a history of outages.
+ * Availability by month and the laws of life and repair, from a history of outages. With `forecast: "180d"`, also a prediction
+ * interval for the downtime of the next period.
  * @param history its text, or the texts of several files by their names. @throws ScenarioError naming every problem.
  */
 export function fit(history: string | Files, options: HistoryOptions = {}): Fit {

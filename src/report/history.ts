@@ -1,6 +1,7 @@
 import type { AgainstHistory, Fit } from "../answers/fit.js";
 import type { Estimate } from "../answers/result.js";
 import { formatDuration, roughDuration } from "../notation/units/duration.js";
+import { DAY } from "../notation/units/period.js";
 import { powerOf } from "../notation/words/digits.js";
 import { counted, said } from "../notation/words/said.js";
 import { columns, inSections, listed, paintOf, type Section, type Style, titled, wrapped } from "./words/layout.js";
@@ -14,6 +15,7 @@ export function fitText(fit: Fit, style: Style, isDetailed: boolean): string {
   return inSections<Fit>(
     understood,
     figures,
+    forecastSection,
     ({ months }) =>
       tallies(
         "month",
@@ -26,9 +28,11 @@ export function fitText(fit: Fit, style: Style, isDetailed: boolean): string {
     ({ scenario }) =>
       titled("For a scenario, as one node with the means that you had:", scenario?.trimEnd().split("\n") ?? []),
     ({ notes }, _, width) => listed(notes, width),
-    (_, paint) => [
-      paint.dim("In brackets: what it may be in the long run, at 95 %. Next: hasim run SCENARIO --history FILE"),
-    ],
+    ({ forecast }, paint) =>
+      [
+        "In brackets: 95% confidence intervals for the long-run average.",
+        `Next: ${forecast ? "" : "hasim fit FILE --forecast 180d, or "}hasim run SCENARIO --history FILE`,
+      ].map(paint.dim),
   )(fit, style);
 }
 
@@ -56,6 +60,28 @@ const figures: Section<Fit> = ({ availability, downtimePerYear: down, outagesPer
       `${cause}: ${counted(outages, "outage")}, ${formatDuration(downtime)}`,
     ]),
   ]);
+};
+
+const forecastSection: Section<Fit> = ({ forecast, serviceHours, averagedOver }, paint, width) => {
+  if (!forecast) return [];
+  const { seconds, downtime, availability, fittedDowntime, notes } = forecast;
+  const scope = said(serviceHours && "in service hours", averagedOver > 1 && "average per service");
+  const period = seconds >= DAY ? counted(Number((seconds / DAY).toFixed(1)), "day") : formatDuration(seconds);
+  return [
+    paint.bold([`Forecast for the next ${period}`, ...scope].join(", ")),
+    ...columns([
+      ["", "Median", "95% prediction interval"],
+      ["Downtime", roughDuration(downtime.median), `${roughDuration(downtime.low)} to ${roughDuration(downtime.high)}`],
+      [
+        "Availability",
+        `${percent(availability.median, 2)}%`,
+        `${percent(availability.low, 2)}% to ${percent(availability.high, 2)}%`,
+      ],
+    ]),
+    `  At the recorded availability, downtime would be ${roughDuration(fittedDowntime)}.`,
+    "  The interval allows for chance, uncertain parameters and drift.",
+    ...listed(notes, width),
+  ];
 };
 
 function tallies(of: string, shown: Fit["services"], all: number): string[] {

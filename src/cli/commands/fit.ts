@@ -21,16 +21,22 @@ export const builder = (yargs: Argv): Argv =>
   withDetailsFlag(withHistoryFlags(yargs))
     .positional("files", { type: "string", array: true, describe: "Statuspage, Upptime, JSON, CSV or Markdown" })
     .options({
+      forecast: text("History:", "forecast the downtime of the next period, with a 95% prediction interval: 180d"),
       json: yesNo("Output:", "print the result as JSON"),
       chart: text("Output:", `draw the months to this file: ${CHART_ENDINGS.join(", ")} (Vega-Lite)`),
       dark: yesNo("Output:", "draw for a dark page; .html suits both"),
     })
     .example("$0 fit outages.csv --since 2024-01-01 --until 2024-12-31", "a year of outages")
+    .example("$0 fit outages.csv --forecast 180d", "the downtime to expect in the next 180 days")
     .example("$0 fit outages.csv --hours 08:00-18:00 --days Mon-Fri", "availability in business hours");
 
 export async function handler(flags: Record<string, unknown>): Promise<number> {
   const chart = await chartAsked(flags);
-  const options = { ...historyOptionsOf(flags, flags.service), ...readServiceHoursFlags(flags) };
+  const options = {
+    ...historyOptionsOf(flags, flags.service),
+    ...readServiceHoursFlags(flags),
+    ...(flags.forecast !== undefined && { forecast: String(flags.forecast) }),
+  };
   const observed = observedOf(textsOf(flags.files).map(readSource), options);
   warnOfFuture(observed);
   const fit = fitOf(observed);

@@ -39,6 +39,8 @@ export interface HistoryOptions {
   readonly days?: string | number;
   /** Time zone of service hours, months, `since`, `until` and times without a zone: "+01:00", or on the command line "Europe/Berlin". Default: UTC. */
   readonly timezone?: string;
+  /** Forecasts the downtime of a period this long after the history, with a 95% prediction interval: "180d". */
+  readonly forecast?: string;
 }
 
 export const ROLES = [

@@ -9,12 +9,13 @@ import { HOUR } from "../../notation/units/period.js";
 import { said } from "../../notation/words/said.js";
 import type { Observed } from "./observed.js";
 import { byCause, lengthOf, type Track, tallyOf, totalOf, within } from "./outages.js";
+import { forecastDowntime } from "./prediction.js";
 import { shareOfWeek } from "./serviceClock.js";
 
 const LEVEL = 0.95;
 
 /** What a history shows: availability, in all and by month and service, and the laws of its lives and repairs. */
-export function fitOf({ grounds, incidents, tracks, services, months, serviceHours }: Observed): Fit {
+export function fitOf({ grounds, incidents, tracks, services, months, serviceHours, horizon }: Observed): Fit {
   const secondsPerYear = YEAR * shareOfWeek(serviceHours);
   const outages = tracks.flatMap((track) => track.outages);
   const [watched, down] = [totalOf(tracks), totalOf(outages)];
@@ -54,6 +55,7 @@ export function fitOf({ grounds, incidents, tracks, services, months, serviceHou
       down > 0 && down < watched
         ? failuresText(best(life, (watched - down) / outages.length), best(repair, usual))
         : null,
+    ...(horizon !== undefined && { forecast: forecastDowntime({ tracks, serviceHours }, horizon) }),
     notes: said(
       grounds.notes,
       serviceHours &&

@@ -14,6 +14,7 @@ import { counted, said } from "../../notation/words/said.js";
 import type { ServiceHours } from "../../objectives/availability.js";
 import { describeCounting, describeSeverities, isSlight } from "./counting.js";
 import { describeGaps, limitToCoverage } from "./coverage.js";
+import { parseHorizon } from "./horizon.js";
 import { lengthOf, type Track, totalOf, trackOf, within } from "./outages.js";
 import {
   createServiceClock,
@@ -34,6 +35,8 @@ export interface Observed {
   readonly services: ReadonlyMap<string, Track>;
   readonly months: readonly (Span & { readonly month: string })[];
   readonly serviceHours: ServiceHours | undefined;
+  /** The length of the period to forecast, in seconds, if the options name one. */
+  readonly horizon?: number | undefined;
 }
 
 /** What the caller knows besides the user's options. */
@@ -69,10 +72,11 @@ export function observedIn(
   }
   const choices = choicesOf(options, zone ?? UTC, problems);
   const serviceHours = parseServiceHours(options, problems) ?? context.serviceHours;
+  const horizon = parseHorizon(options.forecast, problems);
   if (problems.length > 0) return { problems };
   const histories = sources.flatMap((source) => tried(() => readHistory(source, choices, problems)));
   const [found] = problems.length > 0 ? [] : tried(() => observed(histories, choices, serviceHours));
-  return found ?? { problems: problems.slice(0, MOST_PROBLEMS) };
+  return found ? { ...found, horizon } : { problems: problems.slice(0, MOST_PROBLEMS) };
 }
 
 function observed(histories: readonly History[], choices: Choices, wantedHours: ServiceHours | undefined): Observed {

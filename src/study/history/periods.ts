@@ -3,10 +3,10 @@ import { compensatedSum } from "../../kernel/estimators/sum.js";
 import { pow } from "../../kernel/maths.js";
 import { normalQuantile } from "../../kernel/special/distributions.js";
 import type { Stream } from "../../kernel/stream.js";
-import { masterKey, Streams } from "../../kernel/streams.js";
 import { DAY } from "../../notation/units/period.js";
 import type { ServiceHours } from "../../objectives/availability.js";
 import { servedUntil } from "../work/serviceHours.js";
+import { createStream } from "./drift.js";
 import { shareOfWeek } from "./serviceClock.js";
 
 const PERIODS = 4000;
@@ -53,12 +53,6 @@ type Sampler = (stream: Stream) => number;
 
 const createSampler = (lengths: Quantiles | null, mean: number): Sampler =>
   lengths ? drawnLike(lengths, mean) : (stream) => mean * stream.exponential();
-
-function createStream(): Stream {
-  const streams = new Streams(masterKey("history"), ["outages"]);
-  streams.replication(0);
-  return streams.of(0);
-}
 
 function drawPeriods(outages: number, mean: number, draw: Sampler): Float64Array {
   const stream = createStream();

@@ -1,0 +1,38 @@
+import { gamma } from "../../kernel/laws/gamma.js";
+import { exp } from "../../kernel/maths.js";
+import type { Stream } from "../../kernel/stream.js";
+import { masterKey, Streams } from "../../kernel/streams.js";
+
+/** The share of periods that a prediction interval holds. */
+export const PREDICTION_LEVEL = 0.95;
+
+/** The standard deviation of the logarithm of outage durations within one service. Public records have 0.5 to 1.5. */
+export const TYPICAL_SIGMA = 1.2;
+
+const RATE_DRIFT_SHAPE = 3;
+const DURATION_DRIFT_SIGMA = 0.55;
+/** The median of a gamma distribution is close to its shape minus a third. */
+const RATE_DRIFT = gamma({ mean: RATE_DRIFT_SHAPE / (RATE_DRIFT_SHAPE - 1 / 3), shape: RATE_DRIFT_SHAPE });
+
+/**
+ * Draws the factors by which a service's outage rate and outage durations differ from one period to the next. Both have median 1.
+ * The rate's factor is gamma distributed, so a quiet period stays likely even after a busy one. The spreads were chosen on public
+ * outage records: see docs/history.md.
+ */
+export const drawDrift = (stream: Stream): { rate: number; duration: number } => ({
+  rate: RATE_DRIFT.sample(stream),
+  duration: exp(DURATION_DRIFT_SIGMA * stream.normal()),
+});
+
+/** Creates a random stream with a fixed seed: what is derived from a history does not depend on `--seed`. */
+export function createStream(): Stream {
+  const streams = new Streams(masterKey("history"), ["outages"]);
+  streams.replication(0);
+  return streams.of(0);
+}
+
+/** Reads the median and the equal-tailed prediction interval from sorted draws. */
+export function summarizeDraws(sorted: Float64Array): { median: number; low: number; high: number } {
+  const tail = Math.round((sorted.length * (1 - PREDICTION_LEVEL)) / 2);
+  return { median: sorted[sorted.length >> 1]!, low: sorted[tail]!, high: sorted[sorted.length - tail]! };
+}
