@@ -2,7 +2,7 @@
 safeguards:
   backupSuccess: {value: 95%, low: 80%, high: 99%, grade: assumed, source: "one restore in twenty finds the newest backup unusable, where restores are tested now and then"}
   promotion: {value: {lognormal: {mean: 15s, sigma: 0.5}}, low: {lognormal: {mean: 5s, sigma: 0.5}}, high: {lognormal: {mean: 30s, sigma: 0.5}}, grade: assumed, source: "a running replica has nothing to mount or start: it is promoted in 1 to 8 s, as in the presets of Orchestrator and CloudNativePG, and then clients reconnect"}
-  fenceDelay: {value: 15s, low: 5s, high: 30s, grade: assumed, source: "a head start for the active node of a pair, so that the two do not fence each other"}
+  fenceDelay: {value: 30s, low: 15s, high: 60s, grade: assumed, source: "a head start for the active node of a pair, as long as the slowest fence action, so that the two do not fence each other"}
   watchdog: {value: 5s, low: 5s, high: 30s, grade: assumed, source: "a usual timeout of a hardware watchdog"}
 prices:
   cloud:

@@ -6,7 +6,7 @@ import { missOf } from "./bound.js";
 import { type AskedTime, byClass, timesIn } from "./byClass.js";
 import { formatFewObservations } from "./evidence.js";
 import { withoutCopy } from "./loss/losses.js";
-import { type Common, type Known, type Miss, NEAR, type Objective, type Recovery, type Purchase } from "./objective.js";
+import { type Common, type Known, type Miss, NEAR, type Objective, type Purchase, type Recovery } from "./objective.js";
 import { explainSlowRerouting } from "./rerouting.js";
 import type { RtoResult } from "./results.js";
 import { rowsOfTimes } from "./times.js";

@@ -54,7 +54,7 @@ function describeFencing(scenario: Scenario): string[] | null {
   const witness = spec.quorum?.witness && "a witness";
   if (design.majorityDecides) return said(witness, "a majority vote on every write");
   if (hasFenceDevices(scenario)) return said(witness, spec.fencing?.watchdog ? "watchdog fencing" : "fencing");
-  return said(witness, platform ? `${SELF_FENCING} by ${platform.name}` : SELF_FENCING);
+  return said(witness, platform ? `fencing by ${platform.name}` : SELF_FENCING);
 }
 
 const STORAGE_NAMES: Readonly<Record<StorageSpec["kind"], string>> = {

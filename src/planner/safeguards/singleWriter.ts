@@ -13,21 +13,21 @@ import type { Draft } from "./draft.js";
  * even, and fencing unless a primary without quorum stops writing by itself. Sections that the user wrote are completed, never replaced.
  */
 export function addSingleWriter(draft: Draft): Document {
-  const { architecture, nodes, document } = draft;
+  const { asked, architecture, nodes, document } = draft;
   if (nodes === 1 || doesOneJob(architecture) || spansSites(architecture)) return {};
   if (architecture.majorityDecides) return nodes === 2 ? addWitness(draft) : {};
   const { changes, rules } = configurePlatform(draft);
   if (architecture.placesPods || rules?.isManaged) return changes;
-  // Fencing by itself prevents two writers, and how the nodes vote is then the user's choice.
-  if (document.fencing !== undefined && document.quorum === undefined) return changes;
   const countsVotes = rules === undefined || rules.decidedBy !== "nobody" || rules.hasConfigurableQuorum === true;
   const votes = countsVotes ? addVotes(draft, rules) : {};
-  if (document.fencing !== undefined || rules?.oldPrimary === "stops") return { ...changes, ...votes };
-  const quorum = readQuorum(votes.quorum ?? document.quorum);
+  const written = votes.quorum ?? document.quorum;
+  const quorum = readQuorum(written);
+  if (asked.document.fencing !== undefined) return { ...changes, ...votes };
+  // A platform stops the old primary itself, unless it follows the scenario's quorum, which then has to say so.
+  if (rules?.oldPrimary === "stops" && !(rules.hasConfigurableQuorum && written)) return { ...changes, ...votes };
   // A primary with a replica needs the standby or the witness to commit, so it cannot write once it has lost both.
-  const stopsByItself =
-    !rules && document.replication !== undefined && hasWitness(quorum) && stopsWithoutQuorum(quorum);
-  if (stopsByItself) return { quorum: { ...quorum, stop: "immediate" } };
+  const canStop = rules ? rules.oldPrimary === "stops" : document.replication !== undefined && hasWitness(quorum);
+  if (canStop && stopsWithoutQuorum(quorum)) return { ...changes, quorum: { ...quorum, stop: "immediate" } };
   return { ...changes, ...votes, fencing: chooseFencing(draft, quorum) };
 }
 
@@ -50,11 +50,13 @@ function configurePlatform({ asked, nodes, document }: Draft): { changes: Docume
 
 /** A majority rule with an odd number of votes. A pair that cannot have a witness lets fencing decide, as Corosync's two_node does. */
 function addVotes(draft: Draft, rules: PartitionRules | undefined): Document {
-  const { nodes, document } = draft;
+  const { asked, nodes, document } = draft;
   if (document.quorum !== undefined) return nodes === 2 ? addWitness(draft) : {};
-  const witness = nodes % 2 === 0 ? addWitness(draft) : {};
+  if (nodes > 2) return { quorum: { policy: "majority" }, ...(nodes % 2 === 0 && addWitness(draft)) };
+  if (asked.document.fencing !== undefined) return {};
+  const witness = document.fencing === undefined ? addWitness(draft) : {};
   if (witness.quorum !== undefined || rules?.oldPrimary === "stops") return witness;
-  return { quorum: nodes === 2 ? { policy: "votequorum", twoNode: true } : { policy: "majority" } };
+  return { quorum: { policy: "votequorum", twoNode: true } };
 }
 
 /** Adds a witness to a quorum that has nothing to break a tie, if there is a place for it. */
@@ -74,16 +76,22 @@ const readQuorum = (written: unknown): Document =>
 
 const hasWitness = ({ witness, device }: Document): boolean => (witness ?? device) !== undefined;
 
-const stopsWithoutQuorum = ({ noQuorumPolicy = "stop", stop = "immediate" }: Document): boolean =>
-  noQuorumPolicy === "stop" && stop === "immediate";
+/** Whether at most one side of a partition can have quorum. */
+const needsMajority = ({ policy, twoNode, lastManStanding, noQuorumPolicy }: Document): boolean =>
+  policy !== "none" && !twoNode && !lastManStanding && noQuorumPolicy !== "ignore";
+
+/** Whether the quorum allows a primary that has lost it to stop at once. */
+function stopsWithoutQuorum(quorum: Document): boolean {
+  const { noQuorumPolicy = "stop", stop = "immediate" } = quorum;
+  return needsMajority(quorum) && noQuorumPolicy === "stop" && stop === "immediate";
+}
 
 /** Power fencing, or a watchdog between sites, where a partition cuts the way to the other node's fence device too. */
 function chooseFencing({ asked, nodes, document }: Draft, quorum: Document): Document {
   const presets = planPresets(asked);
-  const hasMajority = quorum.policy !== "none" && !quorum.twoNode && quorum.noQuorumPolicy !== "ignore";
   const sites = (document.sites ?? []) as readonly WrittenDomain[];
   const isSpread = sites.filter(({ kind = "site" }) => FAR.includes(kind)).length > 1;
-  if (isSpread && hasMajority && document.platform === undefined)
+  if (isSpread && needsMajority(quorum) && document.platform === undefined)
     return { watchdog: presets.nature("safeguards.watchdog") };
   const canRace = nodes === 2 && !hasWitness(quorum);
   return {

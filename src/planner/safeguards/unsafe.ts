@@ -1,4 +1,5 @@
 import { designsFor } from "../../architectures/registry.js";
+import type { QuorumSpec } from "../../cluster/quorum/quorumSpec.js";
 import { doesOneJob, servesEverywhere } from "../../cluster/traits.js";
 import { findPartitionRules } from "../../platforms/partitionRules.js";
 import { requiresSafeguard } from "../../scenario/prices/safeguardsSchema.js";
@@ -27,16 +28,26 @@ export function explainTwoWriters({ spec, state, platform, architecture }: Scena
   if (design.majorityDecides)
     return ignoresQuorum && !platform ? "with its quorum ignored, both sides of a partition write" : undefined;
   if (platform) {
-    const { oldPrimary, leavesOpen } = findPartitionRules(platform.name, platform.settings, nodes);
+    const { oldPrimary, leavesOpen, hasConfigurableQuorum } = findPartitionRules(
+      platform.name,
+      platform.settings,
+      nodes,
+    );
     if (design.sharesLoad) return leavesOpen && `${platform.name} ${leavesOpen}`;
-    return oldPrimary === "stops" || fencing ? undefined : `on ${platform.name} a node that is cut off can still write`;
+    const stops = oldPrimary === "stops" && !(hasConfigurableQuorum && quorum && !stopsAtOnce(quorum));
+    return stops || fencing ? undefined : `on ${platform.name} a node that is cut off can still write`;
   }
   if (design.placesPods) return undefined;
   if (design.sharesLoad)
     return "every node writes, and goes on until it notices a partition: name a platform that prevents it, such as galera";
-  const hasMajority = quorum && !ignoresQuorum && !quorum.votequorum?.twoNode && !quorum.votequorum?.lastManStanding;
-  const stopsAtOnce = hasMajority && quorum.whenLost === "stop" && quorum.stop.mean === 0;
-  return fencing || stopsAtOnce ? undefined : "a node that is cut off can still write after another has taken over";
+  if (fencing || (quorum && stopsAtOnce(quorum))) return undefined;
+  return "a node that is cut off can still write after another has taken over";
+}
+
+/** Whether only one side of a partition can have quorum, and a primary on another side stops writing as soon as it notices. */
+function stopsAtOnce({ policy, votequorum, whenLost, stop }: QuorumSpec): boolean {
+  const needsMajority = policy !== "none" && !votequorum?.twoNode && !votequorum?.lastManStanding;
+  return needsMajority && whenLost === "stop" && stop.mean === 0;
 }
 
 /** Two votes without a third survive no loss, which `check` reports as an error (even-voters). */

@@ -39,7 +39,7 @@ export function arbiters(asked: Asked, design: Traits, nodes: number): readonly 
   return [
     ...(mustDecide ? [] : [{ words: null, changes: { network } }]),
     ...(third === false ? [] : [{ words: "a witness", changes: { network, quorum: witness } }]),
-    { words: "fencing", changes: { network, fencing: {} } },
+    ...(mustDecide && design.majorityDecides ? [] : [{ words: "fencing", changes: { network, fencing: {} } }]),
   ];
 }
 
