@@ -9,6 +9,9 @@ const grounds = {
   files: z.array(z.object({ file: text, understood: text.describe("Its kind, and the columns that were read.") })),
   period: z.object({ since: text.describe("ISO 8601, UTC."), until: text, seconds: number }),
   of: text.describe("Which services the figures are about, in words; empty where none is named."),
+  unknown: number
+    .optional()
+    .describe("Seconds of the period without a sample, summed over the series: neither up nor down. Only for metrics."),
   timeZone: text
     .optional()
     .describe("Of months, service hours and times without a zone; absent where it is UTC by default."),

@@ -36,7 +36,7 @@ export const proxy = (port: number, delay: number, change = (text: string) => te
     server.on("close", () => setTimeout(() => client.end(), delay));
   });
 
-async function freePort(): Promise<number> {
+export async function freePort(): Promise<number> {
   const server = createServer().listen(0, HOST);
   await once(server, "listening");
   const { port } = server.address() as AddressInfo;

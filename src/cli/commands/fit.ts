@@ -19,7 +19,11 @@ export const describe = "from a history of outages: availability by month, and l
 
 export const builder = (yargs: Argv): Argv =>
   withDetailsFlag(withHistoryFlags(yargs))
-    .positional("files", { type: "string", array: true, describe: "Statuspage, Upptime, JSON, CSV or Markdown" })
+    .positional("files", {
+      type: "string",
+      array: true,
+      describe: "Statuspage, Upptime, Prometheus, JSON, CSV or Markdown",
+    })
     .options({
       forecast: text("History:", "forecast the downtime of the next period, with a 95% prediction interval: 180d"),
       json: yesNo("Output:", "print the result as JSON"),

@@ -34,6 +34,10 @@ export interface History {
   readonly watched: readonly Span[];
   /** Since when each service is watched, where the file tells. */
   readonly added?: ReadonlyMap<string, number>;
+  /** The series of a metrics file, before those of all files are merged into `incidents` and `sampled`. */
+  readonly series?: readonly (Series & { readonly step: number })[];
+  /** When the state of each service is known, where it is sampled. All other time is neither up nor down. */
+  readonly sampled?: ReadonlyMap<string, readonly Span[]>;
   /** The sides on which the file is known to cover nothing. */
   readonly truncations?: readonly Truncation[];
   /** Whether it is a log of regular checks, in which even a short stretch without entries was not watched. */
@@ -43,6 +47,15 @@ export interface History {
   /** Whether any of its times is absolute, by a zone or as a Unix time, rather than a local wall-clock time. */
   readonly hasZones?: boolean;
   readonly notes: readonly string[];
+}
+
+/** One time series of a metrics file, its samples in order of time. */
+export interface Series {
+  readonly labels: ReadonlyMap<string, string>;
+  /** Seconds since 1970. */
+  readonly times: readonly number[];
+  /** From 0 (down) to 1 (up); NaN where the state is unknown. */
+  readonly values: readonly number[];
 }
 
 /** Why a file is known to lack entries, and on which side of those that it has. */

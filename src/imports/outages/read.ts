@@ -7,6 +7,8 @@ import { historyOf } from "./incidents.js";
 import { cleanCell } from "./labels.js";
 import { NAMES, wordsOfName } from "./names.js";
 import type { Choices } from "./options.js";
+import { readPrometheus } from "./prometheus/history.js";
+import { isPrometheus } from "./prometheus/response.js";
 import { tablesOfRecords } from "./records.js";
 import { type Columns, type Table, tablesIn } from "./table.js";
 import { isUpptime, upptimeHistory } from "./upptime.js";
@@ -20,6 +22,7 @@ export function readHistory(source: Source, choices: Choices, problems: Problem[
   if (text.trim() === "") throw new Unreadable(source, "is empty");
   if (text.slice(0, 16).includes("\0")) throw new Unreadable(source, "is no text; save a spreadsheet as CSV");
   const documents = RECORDS.test(text) ? treesOf(source) : undefined;
+  if (documents?.length && documents.every(isPrometheus)) return readPrometheus(source, documents);
   const sites = documents?.[0]?.items ?? [];
   if (isUpptime(sites)) return upptimeHistory(file, sites);
   const tables = (documents ? tablesOfRecords(file, documents) : tablesIn(source)).map(cleanTable);

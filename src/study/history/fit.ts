@@ -8,7 +8,7 @@ import { formatDuration, YEAR } from "../../notation/units/duration.js";
 import { HOUR } from "../../notation/units/period.js";
 import { said } from "../../notation/words/said.js";
 import type { Observed } from "./observed.js";
-import { byCause, lengthOf, type Track, tallyOf, totalOf, within } from "./outages.js";
+import { byCause, lengthOf, type Track, tallyOf, totalOf } from "./outages.js";
 import { forecastDowntime } from "./prediction.js";
 import { shareOfWeek } from "./serviceClock.js";
 
@@ -40,11 +40,7 @@ export function fitOf({ grounds, incidents, tracks, services, months, serviceHou
       ...poissonRateInterval(outages.length, watched / secondsPerYear, LEVEL),
       mean: (outages.length * secondsPerYear) / watched,
     },
-    // An outage over the end of a month is in both, each with its part.
-    months: months.map(({ month, ...span }) => {
-      const seconds = totalOf(within(span, tracks));
-      return { month, seconds, ...figuresOf(within(span, outages), seconds, usual) };
-    }),
+    months: months.map(({ month, seconds, outages: own }) => ({ month, seconds, ...figuresOf(own, seconds, usual) })),
     services: [...services]
       .map(([name, track]) => ({ name, ...figuresOf(track.outages, lengthOf(track), usual) }))
       .sort((a, b) => a.availability.mean! - b.availability.mean!),

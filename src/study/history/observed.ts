@@ -2,6 +2,7 @@ import type { Fit } from "../../answers/fit.js";
 import { around, type History, type Incident, type Span } from "../../imports/outages/history.js";
 import { listLabels } from "../../imports/outages/labels.js";
 import { type Choices, choicesOf, type HistoryOptions } from "../../imports/outages/options.js";
+import { mergeSeries } from "../../imports/outages/prometheus/history.js";
 import { readHistory } from "../../imports/outages/read.js";
 import { dayText, momentText, monthOf, monthText, startOfMonth } from "../../notation/dates/calendar.js";
 import { type TimeZone, toLocal, toUtc, UTC } from "../../notation/dates/timeZone.js";
@@ -14,6 +15,7 @@ import { counted, said } from "../../notation/words/said.js";
 import type { ServiceHours } from "../../objectives/availability.js";
 import { describeCounting, describeSeverities, isSlight } from "./counting.js";
 import { describeGaps, limitToCoverage } from "./coverage.js";
+import { buildSampledTrack, removeGaps, sumKnownTime } from "./gaps.js";
 import { parseHorizon } from "./horizon.js";
 import { lengthOf, type Track, totalOf, trackOf, within } from "./outages.js";
 import {
@@ -26,14 +28,15 @@ import {
 } from "./serviceClock.js";
 import { groupByService } from "./services.js";
 
-/** What counts of some histories. With service hours, all spans are in service time, which stands still outside those hours. */
+/** What counts of some histories. All spans are on a clock that stands still outside service hours and in gaps between samples. */
 export interface Observed {
-  readonly grounds: Pick<Fit, "files" | "period" | "of" | "notes" | "serviceHours" | "timeZone">;
+  readonly grounds: Pick<Fit, "files" | "period" | "of" | "notes" | "serviceHours" | "timeZone" | "unknown">;
   readonly incidents: number;
   /** The whole, or each of a fleet. */
   readonly tracks: readonly Track[];
   readonly services: ReadonlyMap<string, Track>;
-  readonly months: readonly (Span & { readonly month: string })[];
+  /** An outage over the end of a month is in both, each with its part. `seconds` is the time observed, summed over the tracks. */
+  readonly months: readonly { readonly month: string; readonly seconds: number; readonly outages: readonly Span[] }[];
   readonly serviceHours: ServiceHours | undefined;
   /** The length of the period to forecast, in seconds, if the options name one. */
   readonly horizon?: number | undefined;
@@ -75,9 +78,11 @@ export function observedIn(
   const horizon = parseHorizon(options.forecast, problems);
   if (problems.length > 0) return { problems };
   const histories = sources.flatMap((source) => tried(() => readHistory(source, choices, problems)));
-  const [found] = problems.length > 0 ? [] : tried(() => observed(histories, choices, serviceHours));
+  const [found] = problems.length > 0 ? [] : tried(() => observed(mergeSeries(histories), choices, serviceHours));
   return found ? { ...found, horizon } : { problems: problems.slice(0, MOST_PROBLEMS) };
 }
+
+const NO_SAMPLES = "has no samples in the time that counts: change --since and --until, or the service hours";
 
 function observed(histories: readonly History[], choices: Choices, wantedHours: ServiceHours | undefined): Observed {
   const { period: whole, notes: limits } = limitToCoverage(periodOf(histories, choices), histories, choices);
@@ -85,15 +90,20 @@ function observed(histories: readonly History[], choices: Choices, wantedHours: 
     .flatMap(({ incidents }) => incidents)
     .map((one) => (one.isOpen ? { ...one, to: Math.max(one.to, whole.to) } : one));
   const added = new Map(histories.flatMap((history) => [...(history.added ?? [])]));
+  const { sampled } = histories[0]!;
   const selected = choices.service === undefined ? undefined : String(choices.service);
-  const named = groupByService(all, [...added.keys()], selected, histories[0]!);
+  const named = groupByService(all, [...(sampled ?? added).keys()], selected, histories[0]!);
   const asked = selected === undefined ? all : [...named.incidents.values()].flat();
   const counts = (one: Incident) => (one.isPlanned ? choices.planned === true : !isSlight(one, choices));
   const services = new Map<string, Track>();
   for (const [name, own] of named.incidents) {
     const from = Math.max(whole.from, choices.since ?? added.get(name) ?? whole.from);
-    if (from < whole.to) services.set(name, trackOf({ ...whole, from }, own.filter(counts)));
+    const track = sampled
+      ? buildSampledTrack(whole, sampled.get(name) ?? [], own)
+      : trackOf({ ...whole, from }, own.filter(counts));
+    if (track && from < whole.to) services.set(name, track);
   }
+  if (sampled && services.size === 0) throw new Unreadable(histories[0]!, NO_SAMPLES);
   const isFleet = histories.every((one) => one.isFleet) && services.size > 0;
   const tracks = isFleet ? [...services.values()] : [trackOf(whole, asked.filter(counts))];
   const period = around(tracks);
@@ -103,20 +113,29 @@ function observed(histories: readonly History[], choices: Choices, wantedHours: 
   const { serviceHours, clock } = hours;
   const inHours = inPeriod.filter((one) => touchesServiceHours(one, clock));
   const convert = (track: Track): Track => toServiceTime(track, clock);
+  const inServiceTime = tracks.map(convert);
+  const known = inServiceTime.map(removeGaps).filter((track) => lengthOf(track) > 0);
+  if (known.length === 0) throw new Unreadable(histories[0]!, NO_SAMPLES);
+  const possible = tracks.length * (clock(period.to) - clock(period.from));
+  const unknown = sampled ? possible - totalOf(known) : 0;
+  const hasPeriod = added.size > 0 || sampled !== undefined;
   const several = isFleet ? `the average of ${services.size} services or nodes` : `any of ${services.size} services`;
   const younger = [...services.keys()].filter((name) => (added.get(name) ?? 0) > period.from + DAY);
   return {
     incidents: inHours.filter(counts).length,
-    tracks: tracks.map(convert).filter((track) => lengthOf(track) > 0),
+    tracks: known,
     services: new Map(
-      [...services].map(([name, track]) => [name, convert(track)] as const).filter(([, track]) => lengthOf(track) > 0),
+      [...services]
+        .map(([name, track]) => [name, removeGaps(convert(track))] as const)
+        .filter(([, track]) => lengthOf(track) > 0),
     ),
-    months: listMonths(period, choices.zone, clock),
+    months: listMonths(period, inServiceTime, choices.zone, clock),
     serviceHours,
     grounds: {
       files: histories.map(({ file, understood }) => ({ file, understood })),
       period: { since: momentText(period.from), until: momentText(period.to), seconds: lengthOf(period) },
       of: services.size > 1 ? several : [...services.keys()].join(),
+      ...(sampled && { unknown }),
       ...(choices.timezone !== undefined && { timeZone: choices.zone.name }),
       ...(serviceHours && {
         serviceHours: {
@@ -127,10 +146,17 @@ function observed(histories: readonly History[], choices: Choices, wantedHours: 
       }),
       notes: said(
         limits,
+        sampled && lengthOf(period) < lengthOf(whole) && "the period is narrowed to the time that has samples",
+        // Targets are scraped at different moments, so their series start and end slightly apart.
+        (unknown > possible / 100 || (unknown > 0 && tracks.some(({ gaps }) => gaps?.length))) &&
+          `${formatDuration(unknown)}${tracks.length > 1 ? " in all" : ""} (${Number(((100 * unknown) / possible).toPrecision(2))}% of the time) has no sample: it is unknown, and counts neither as up nor as down`,
+        sampled &&
+          services.size > 1 &&
+          "the series are averaged; for a service that is up while any of them is, query max(up), or pick one with --service",
         (choices.since === undefined || choices.until === undefined) &&
-          added.size === 0 &&
+          !hasPeriod &&
           "quiet times before the first entry and after the last are not known, so it may look worse than it was: give --since and --until",
-        added.size === 0 &&
+        !hasPeriod &&
           describeGaps(
             period,
             [...asked, ...histories.flatMap(({ watched }) => watched)],
@@ -184,13 +210,16 @@ function applyServiceHours(
   return { serviceHours: wanted, clock, notes };
 }
 
-/** Lists the calendar months of a period as spans of service time, without those that have no service hours. */
-function listMonths(period: Span, zone: TimeZone, clock: ServiceClock): Observed["months"] {
+/** Lists the calendar months of a period with their outages, without those in which nothing was observed. */
+function listMonths(period: Span, tracks: readonly Track[], zone: TimeZone, clock: ServiceClock): Observed["months"] {
   const start = (month: number): number => Math.min(period.to, Math.max(period.from, toUtc(zone, startOfMonth(month))));
+  const outages = tracks.flatMap((track) => track.outages);
   const months: Observed["months"][number][] = [];
-  for (let month = monthOf(toLocal(zone, period.from)); start(month) < period.to; month++)
-    months.push({ month: monthText(month), from: clock(start(month)), to: clock(start(month + 1)) });
-  return months.filter((month) => lengthOf(month) > 0);
+  for (let month = monthOf(toLocal(zone, period.from)); start(month) < period.to; month++) {
+    const span = { from: clock(start(month)), to: clock(start(month + 1)) };
+    months.push({ month: monthText(month), seconds: sumKnownTime(span, tracks), outages: within(span, outages) });
+  }
+  return months.filter(({ seconds }) => seconds > 0);
 }
 
 /** As it is given, else from the first entry to the last. @throws Unreadable where they span none. */

@@ -13,6 +13,8 @@ export interface Outage extends Span {
 export interface Track extends Span {
   /** In their order, and apart. */
   readonly outages: readonly Outage[];
+  /** Where the service is sampled: the spans in which its state is unknown, until `removeGaps` takes them out. */
+  readonly gaps?: readonly Span[];
 }
 
 export const lengthOf = ({ from, to }: Span): number => to - from;

@@ -65,5 +65,6 @@ export const touchesServiceHours = ({ from, to }: Span, clock: ServiceClock): bo
 /** Restates a track in service time, without the outages that lie wholly outside service hours. */
 export function toServiceTime(track: Track, clock: ServiceClock): Track {
   const convert = <One extends Span>(span: One): One => ({ ...span, from: clock(span.from), to: clock(span.to) });
-  return { ...convert(track), outages: track.outages.filter((one) => touchesServiceHours(one, clock)).map(convert) };
+  const outages = track.outages.filter((one) => touchesServiceHours(one, clock)).map(convert);
+  return { ...convert(track), outages, ...(track.gaps && { gaps: track.gaps.map(convert) }) };
 }

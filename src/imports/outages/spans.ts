@@ -1,0 +1,24 @@
+import type { Span } from "./history.js";
+
+/** Adds a span to a list in order of time, extending the last one where they touch. */
+export function appendSpan<One extends Span>(spans: One[], span: One): void {
+  const last = spans.at(-1);
+  if (last && span.from <= last.to) spans[spans.length - 1] = { ...last, to: Math.max(last.to, span.to) };
+  else spans.push(span);
+}
+
+/** Removes from spans the time that other spans cover. Both lists are in order of time and do not overlap themselves. */
+export function subtractSpans<One extends Span>(spans: readonly One[], holes: readonly Span[]): One[] {
+  const rest: One[] = [];
+  let first = 0;
+  for (const span of spans) {
+    while (first < holes.length && holes[first]!.to <= span.from) first++;
+    let from = span.from;
+    for (let i = first; i < holes.length && holes[i]!.from < span.to; i++) {
+      if (holes[i]!.from > from) rest.push({ ...span, from, to: holes[i]!.from });
+      from = holes[i]!.to;
+    }
+    if (from < span.to) rest.push({ ...span, from });
+  }
+  return rest;
+}
