@@ -1,13 +1,32 @@
 # What strikes many nodes at once: it stops the whole service though each node runs, or takes some of the nodes.
 disruption:
+  # release, configuration, overload, dependency and network divide the 3.3 outages a year that a typical service has apart from its zone and
+  # region (status pages of 13 providers, critical incidents, and 7 probed sites) by the causes of 396 incidents at Google Cloud, GitHub and Azure.
+  # The causes of the first two are model-labelled; those of Azure were labelled by the authors of atlarge-research/llm-cloud-incident-extraction.
   release:
-    every: {value: 1y, low: 5y, high: 91d, grade: assumed, source: "bad releases that reach every node; software and its configuration began 22 % of outages (Uptime 2024)"}
-    found: {value: {lognormal: {mean: 10min, sigma: 0.8}}, low: {lognormal: {mean: 2min, sigma: 0.8}}, high: {lognormal: {mean: 30min, sigma: 0.8}}, grade: assumed, source: "error rates rise, somebody is called"}
-    mended: {value: {lognormal: {mean: 20min, sigma: 0.8}}, low: {lognormal: {mean: 5min, sigma: 0.8}}, high: {lognormal: {mean: 2h, sigma: 0.8}}, grade: assumed, source: "the release before is rolled out again"}
+    every: {value: 9 months, low: 4y, high: 2 months, grade: measured, source: "status pages and probes; releases and latent bugs began about 40% of the incidents (causes model-labelled; the split from configuration is assumed)"}
+    found: {value: {lognormal: {mean: 30min, sigma: 1}}, low: {lognormal: {mean: 5min, sigma: 1}}, high: {lognormal: {mean: 1h, sigma: 1}}, grade: assumed, source: "alerts, then triage; the records give only the length of the whole outage"}
+    mended: {value: {lognormal: {mean: 90min, sigma: 1.3}}, low: {lognormal: {mean: 20min, sigma: 1.3}}, high: {lognormal: {mean: 4h, sigma: 1.3}}, grade: measured, source: "GitHub's major incidents from a change, 2024 and 2025 (causes model-labelled): 118 min on average, less the time to notice; sigma of 13 status pages"}
   configuration:
-    every: {value: 2y, low: 5y, high: 183d, grade: assumed, source: "changes by operators began most outages of three services (Oppenheimer 2003); how often is not told there"}
-    found: {value: {lognormal: {mean: 5min, sigma: 0.8}}, low: {lognormal: {mean: 1min, sigma: 0.8}}, high: {lognormal: {mean: 30min, sigma: 0.8}}, grade: assumed, source: "who made the change looks whether it works"}
-    mended: {value: {lognormal: {mean: 30min, sigma: 0.8}}, low: {lognormal: {mean: 5min, sigma: 0.8}}, high: {lognormal: {mean: 4h, sigma: 0.8}}, grade: assumed, source: "what was changed must be found first"}
+    every: {value: 15 months, low: 6y, high: 3 months, grade: measured, source: "status pages and probes; configuration, maintenance and certificates began about 25% of the incidents (causes model-labelled; the split from releases is assumed)"}
+    found: {value: {lognormal: {mean: 30min, sigma: 1}}, low: {lognormal: {mean: 5min, sigma: 1}}, high: {lognormal: {mean: 1h, sigma: 1}}, grade: assumed, source: "alerts, then triage; the records give only the length of the whole outage"}
+    mended: {value: {lognormal: {mean: 90min, sigma: 1.3}}, low: {lognormal: {mean: 20min, sigma: 1.3}}, high: {lognormal: {mean: 4h, sigma: 1.3}}, grade: measured, source: "GitHub's major incidents from a change, 2024 and 2025 (causes model-labelled): 118 min on average, less the time to notice; sigma of 13 status pages"}
+  overload:
+    every: {value: 20 months, low: 8y, high: 4 months, grade: measured, source: "status pages and probes; overload began 14 to 20% of the incidents at Google Cloud, GitHub and Azure (causes partly model-labelled)"}
+    found: {value: {lognormal: {mean: 30min, sigma: 1}}, low: {lognormal: {mean: 5min, sigma: 1}}, high: {lognormal: {mean: 1h, sigma: 1}}, grade: assumed, source: "alerts, then triage; the records give only the length of the whole outage"}
+    mended: {value: {lognormal: {mean: 90min, sigma: 1.3}}, low: {lognormal: {mean: 20min, sigma: 1.3}}, high: {lognormal: {mean: 4h, sigma: 1.3}}, grade: assumed, source: "as long as an outage from a change"}
+  dependency:
+    every: {value: 30 months, low: 12y, high: 6 months, grade: measured, source: "status pages and probes; a dependency began 5 to 16% of the incidents at Google Cloud, GitHub and Azure (causes partly model-labelled)"}
+    found: {value: 0s, grade: assumed, source: "its operator, not the service's team, notices and fixes it"}
+    mended: {value: {lognormal: {mean: 2h, sigma: 1.3}}, low: {lognormal: {mean: 30min, sigma: 1.3}}, high: {lognormal: {mean: 5h, sigma: 1.3}}, grade: measured, source: "Google Cloud, outages of several regions at once, 2022 to 2024: 116 min on average; sigma of 13 status pages"}
+  network:
+    every: {value: 5y, low: 20y, high: 1y, grade: measured, source: "status pages and probes; network links and devices began 4 to 8% of the incidents at Google Cloud and GitHub (causes model-labelled)"}
+    found: {value: 0s, grade: assumed, source: "its operator, not the service's team, notices and fixes it"}
+    mended: {value: {lognormal: {mean: 2h, sigma: 1.3}}, low: {lognormal: {mean: 30min, sigma: 1.3}}, high: {lognormal: {mean: 5h, sigma: 1.3}}, grade: assumed, source: "as long as other outages on status pages"}
+  storage:
+    every: {value: 20y, low: 50y, high: 5y, grade: assumed, source: "the volume or array that holds the data is unreachable, as storage.san.head; no data is lost"}
+    found: {value: 0s, grade: assumed, source: "its operator, not the service's team, notices and fixes it"}
+    mended: {value: {lognormal: {mean: 4h, sigma: 1.3}}, low: {lognormal: {mean: 1h, sigma: 1.3}}, high: {lognormal: {mean: 12h, sigma: 1.3}}, grade: assumed, source: "as storage.san.head; sigma of 13 status pages"}
   certificate:
     every: {value: 5y, low: 20y, high: 1y, grade: assumed, source: "one of those that are renewed by hand is forgotten"}
     found: {value: {lognormal: {mean: 15min, sigma: 0.8}}, low: {lognormal: {mean: 5min, sigma: 0.8}}, high: {lognormal: {mean: 1h, sigma: 0.8}}, grade: assumed, source: "clients refuse, somebody is called"}
@@ -57,7 +76,7 @@ disruption:
     mended: {value: 1h, low: 30min, high: 2h, grade: measured, source: "Jeff Dean, first year of a cluster at Google: for an hour"}
 # What takes several nodes at the same moment, as a share of their failures.
 commonCause:
-  beta: {value: 5%, low: 1%, high: 10%, grade: assumed, source: "values of 1 to 10 % are usual with the beta-factor model; nobody has scored this cluster"}
+  beta: {value: 5%, low: 1%, high: 10%, grade: measured, source: "Los Alamos, LA-UR-05-7318: 5.4% of failures came within 2 min of one on another node; 21% among GPU servers (InfiniteHBD trace)"}
 # How a change is brought to the nodes, where not to all of them at once; stops is the share of the bad ones that then reach few.
 rollout:
   canary:

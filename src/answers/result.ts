@@ -14,6 +14,7 @@ import {
 } from "../figures/forms.js";
 import { FORMS } from "../figures/list.js";
 import { againstHistory } from "./fit.js";
+import { forecast } from "./forecast.js";
 
 export type { Method } from "../figures/figures.js";
 export type { Insight, YearlyDowntime } from "../figures/forms.js";
@@ -225,6 +226,7 @@ export const resultSchema = z
       )
       .describe("Defaults in use, by how far they move the downtime; most first."),
     cost,
+    forecast: forecast.exactOptional().describe("Absent with environment: none."),
     history: againstHistory.exactOptional(),
   })
   .describe("Times in seconds, rates per year of 8 766 h, shares of one.");

@@ -15,6 +15,12 @@ const fields = Object.assign({}, ...Object.values(OBJECTIVES).map((one) => ("fie
 /** What the cluster is held to; the same in a scenario and in the needs of a plan. */
 export const objectives = block({
   ...fields,
+  covers: z
+    .enum(["all", "cluster"])
+    .optional()
+    .describe(
+      "cluster: the RTO and the RPO do not cover what environment: and changes: add to the model. Default: all.",
+    ),
   compliance: z
     .union([share, block({ years: share.describe("Share of the years.") })])
     .optional()

@@ -11,6 +11,7 @@ import { YEAR } from "../notation/units/duration.js";
 import type { WrittenMode } from "./clusterFields.js";
 import { drillFindings } from "./drill/drill.js";
 import { experimentFindings } from "./drill/experimentChecks.js";
+import { checkChanges } from "./environment/environmentSchema.js";
 import { findSimilarMode } from "./ownModes.js";
 import { modesOf, platformFindings } from "./platform.js";
 import { cloudFindings } from "./prices/cloudChecks.js";
@@ -74,6 +75,7 @@ export function impossibilities(written: Written, catalogue: Catalogue, architec
       ...stackFindings(written, written.stack, alone),
       ...priceFindings(written, catalogue),
       ...timeFindings(written),
+      ...checkChanges(written),
     ];
   }
   return [
@@ -84,6 +86,7 @@ export function impossibilities(written: Written, catalogue: Catalogue, architec
     ...timeFindings(written),
     ...sectionFindings(written, totalNodes(written, architectures), catalogue),
     ...priceFindings(written, catalogue),
+    ...checkChanges(written),
     ...needsFindings(written),
     ...cloudFindings(written, catalogue),
     ...drillFindings(written, catalogue),

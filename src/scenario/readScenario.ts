@@ -9,7 +9,7 @@ import {
   quote,
 } from "../notation/document/problem.js";
 import { partOf, withoutParts } from "../notation/document/wellFormed.js";
-import { defaultsFrom } from "../notation/presets/defaults.js";
+import { type Defaults, defaultsFrom } from "../notation/presets/defaults.js";
 import type { Catalogue } from "../notation/presets/presets.js";
 import {
   type Architectures,
@@ -23,6 +23,7 @@ import {
 import { readDocument, valueAt } from "./document.js";
 import { drillAsked } from "./drill/drill.js";
 import { experimentAsked } from "./drill/experiment.js";
+import { expandEnvironment } from "./environment/environment.js";
 import type { Overrides } from "./overrides.js";
 import { placesOf } from "./placesOfKeys.js";
 import { platformInForce } from "./platform.js";
@@ -170,11 +171,22 @@ function scenarioOf(written: Written, fileName: string, catalogue: Catalogue, ar
   let contract = written.repairContract;
   // Who repairs goes with what is repaired: nobody comes to mend a rented machine.
   const implied = contract === undefined ? undefined : listOf(catalogue, contract);
-  const prices = written.prices ?? implied ?? defaults.word("prices", "operations.prices");
+  const rented = written.environment === "cloud" ? "cloud" : undefined;
+  const prices = written.prices ?? implied ?? rented ?? defaults.word("prices", "operations.prices");
   const list = priceListName(prices);
   const named = () => (contract ??= defaults.word("repairContract", `operations.repairContract.${list}`));
   const nodes = totalNodes(written, architectures) ?? 1;
-  const spec = specOf(written, nodes, { defaults, usualModes: usualModes(catalogue), contract: named });
+  const isStateful = (written.state ?? defaults.nature("operations.state")) !== "stateless";
+  const expansion = expandEnvironment(written, { nodes, isStateful, isRented: list === "cloud" }, catalogue);
+  const { isModeled, modeledOutages, simulatedCauses } = expansion.environment;
+  const specify = (withAdditions: boolean, from: Defaults) =>
+    specOf(withAdditions ? { ...written, ...expansion.sections } : written, nodes, {
+      defaults: from,
+      usualModes: usualModes(catalogue),
+      contract: named,
+    });
+  const spec = specify(isModeled, defaults);
+  const otherSpec = simulatedCauses.length > 0 ? specify(!isModeled, defaultsFrom(catalogue)) : undefined;
   /** Were it left out, would a default be wanted in its place? */
   const isHeard = (field: "detection" | "repair") => {
     const others = defaultsFrom(catalogue);
@@ -190,7 +202,8 @@ function scenarioOf(written: Written, fileName: string, catalogue: Catalogue, ar
     title: written.title ?? fileName,
     description: written.description,
     architecture: architectureName(written),
-    spec,
+    spec: modeledOutages.length > 0 ? { ...spec, disruptions: [...(spec.disruptions ?? []), ...modeledOutages] } : spec,
+    environment: { ...expansion.environment, otherSpec },
     seed: String(written.seed ?? "1"),
     horizon: written.horizon ?? defaults.seconds("horizon", "operations.horizon"),
     warmup: written.warmup,
@@ -214,7 +227,7 @@ function scenarioOf(written: Written, fileName: string, catalogue: Catalogue, ar
       written.stack &&
       stackOf(written, written.stack, catalogue, (service) => scenarioOf(service, fileName, catalogue, architectures)),
     expect: (written.expect ?? []).map(expectationOf),
-    assumptions: defaults.assumptions,
+    assumptions: [...defaults.assumptions, ...expansion.assumptions],
     general: {
       ...(written.detection !== undefined && { detection: isHeard("detection") }),
       ...(written.repair !== undefined && { repair: isHeard("repair") }),

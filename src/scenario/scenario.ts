@@ -13,6 +13,7 @@ import type { SettingChange } from "../platforms/settings/settingsInForce.js";
 import type { ClientDefault } from "../platforms/settings/warnings.js";
 import type { ExperimentAsked } from "./drill/experiment.js";
 import type { Threshold } from "./drill/threshold.js";
+import type { Environment } from "./environment/environment.js";
 import type { Expectation } from "./prices/expectation.js";
 import type { DowntimeCost } from "./prices/growingCost.js";
 import type { Needs } from "./prices/needsSchema.js";
@@ -25,6 +26,8 @@ export interface Scenario {
   /** Name of the design; whether it exists is the registry's to say. */
   readonly architecture: string;
   readonly spec: ClusterSpec;
+  /** What surrounds it. The part that is modeled is in `spec` as well. */
+  readonly environment: Environment;
   readonly seed: string;
   /** Values and names in its text or flags that were accepted but may not mean what their author meant. */
   readonly inputWarnings?: readonly Problem[] | undefined;
@@ -127,7 +130,7 @@ export interface PlatformInForce {
   /** The settings that nobody gave. */
   readonly assumptions: readonly Assumption[];
   /** What of the scenario its laws replaced and what not, once they have. */
-  readonly notes?: readonly string[];
+  readonly notes?: readonly string[] | undefined;
 }
 
 /** An outage on a platform is over when the service serves again, or when its clients are served again. */

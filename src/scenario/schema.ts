@@ -4,6 +4,7 @@ import { objectives } from "../objectives/asked.js";
 import { clusterFields } from "./clusterFields.js";
 import { drill } from "./drill/drill.js";
 import { experiment } from "./drill/experimentSchema.js";
+import { environmentFields } from "./environment/environmentSchema.js";
 import { platform } from "./platform.js";
 import { downtimeCost } from "./prices/downtimeCost.js";
 import { expectation } from "./prices/expectation.js";
@@ -17,6 +18,7 @@ export const scenarioSchema = block({
   title: z.string().optional().describe("What is asked, in one line."),
   description: z.string().optional().describe("What the scenario teaches and what to expect."),
   ...clusterFields,
+  ...environmentFields,
   horizon: duration.optional().describe("The mission, and the length of one replication."),
   warmup: duration.optional().describe("Time at the start that long-run figures leave out."),
   seed: z.union([z.string(), z.number()]).optional().describe("Any text; the same seed gives the same figures."),

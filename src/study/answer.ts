@@ -25,6 +25,7 @@ import { classesIn } from "../objectives/verdict.js";
 import type { Observation } from "../readings/simulate/observers/observation.js";
 import type { Scenario } from "../scenario/scenario.js";
 import { costOf, restoresBackup } from "./cost.js";
+import { forecastCluster } from "./forecast/clusterForecast.js";
 import { warnOfComplianceByYears } from "./inputWarnings.js";
 import { rpoOf } from "./lostData.js";
 import { AcceleratedRun } from "./method/accelerated.js";
@@ -245,6 +246,8 @@ function resultOf(
     classesIn(design.model),
   );
   const rpo = rpoOf(scenario, design, figures);
+  const objectives = heldIn({ ...figures, figures: own, rto, rpo }, scenario);
+  const forecast = forecastCluster(scenario, figures, { objectives, rto }, observationOf);
   return {
     formatVersion: "1.0",
     scenario: scenario.title,
@@ -262,7 +265,7 @@ function resultOf(
     rto,
     rpo,
     promise: { rto95: outageDuration?.p95.mean ?? null, rto99: outageDuration?.p99.mean ?? null },
-    objectives: heldIn({ ...figures, figures: own, rto, rpo }, scenario),
+    objectives,
     warnings: [
       ...warningsOf(scenario, design, figures),
       ...warnOfSlowRerouting(scenario, design),
@@ -283,6 +286,7 @@ function resultOf(
     inputUncertainty: null,
     defaultsThatMatter: [],
     cost: costOf(scenario, design, figures, level),
+    ...(forecast && { forecast }),
   };
 }
 

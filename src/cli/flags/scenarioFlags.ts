@@ -43,6 +43,10 @@ const FIELDS: Readonly<Record<string, ScenarioFlag>> = {
   "capacity-per-node": { field: "service.capacityPerNode", describe: "work one node can carry: 1500/s" },
   minimum: { field: "service.minimum", describe: "share of the demand below which the service is down: 80%" },
   state: { field: "state", describe: "stateless or stateful" },
+  environment: {
+    field: "environment",
+    describe: "adds the outages of a typical cloud, datacenter or server-room to the model; none: no forecast",
+  },
   ...ofObjectives,
   compliance: {
     field: "objectives.compliance",

@@ -24,4 +24,6 @@ export interface DisruptionSpec {
   readonly mending: Phase;
   /** The data is spoilt in every replica: what was written since the last clean copy is gone. */
   readonly losesData: boolean;
+  /** The outages of an environment happen one at a time, so that they multiply the states of a Markov chain by few. */
+  readonly isOfEnvironment?: boolean | undefined;
 }

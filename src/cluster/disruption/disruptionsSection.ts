@@ -4,6 +4,8 @@ import type { Finding } from "../../notation/document/problem.js";
 import { lawOf, lifeOf } from "../../notation/laws/law.js";
 import { law, life } from "../../notation/laws/lawNotation.js";
 import { type Ground, section } from "../section.js";
+import type { Phase } from "../vocabulary.js";
+import type { DisruptionClass } from "./disruptionClass.js";
 import type { DisruptionSpec } from "./disruptionSpec.js";
 
 /** What strikes a cluster of about 2000 machines in its first year, as Jeff Dean listed it. */
@@ -19,9 +21,23 @@ const OF_FIRST_YEAR = [
   "router-failure",
   "dns",
 ] as const;
-const KINDS = ["release", "configuration", "certificate", ...OF_FIRST_YEAR] as const;
-/** What befalls the service itself; the others befall a place, and who is in it. */
-const OF_ALL = ["release", "configuration", "certificate", "dns"] as const;
+const KINDS = [
+  ...(["release", "configuration", "certificate"] as const),
+  ...OF_FIRST_YEAR,
+  ...(["overload", "dependency", "network", "storage"] as const),
+] as const;
+/** The class of each kind that does not strike a place. All others are of the class zone. */
+const CLASSES: Readonly<Record<string, DisruptionClass>> = {
+  release: "application",
+  configuration: "application",
+  certificate: "application",
+  dns: "application",
+  overload: "application",
+  dependency: "application",
+  storage: "node",
+};
+/** The phase that an outage counts as once it has been noticed. Default: manual recovery. */
+const RECOVERY_PHASES: Readonly<Record<string, Phase>> = { overload: "overload", storage: "storage" };
 const FIRST_YEAR = "first-year";
 /** Kinds that are there already where `sites:` has failure domains of this sort. */
 const SORT_OF_DOMAIN: Readonly<Record<string, string>> = { overheating: "room", power: "power", rack: "rack" };
@@ -57,7 +73,8 @@ const schema = z
     "What strikes many nodes at once: a bad release, a wrong configuration, names that do not resolve, a rack without power.",
   );
 
-type Written = z.output<typeof disruption>;
+/** One entry of `disruptions:`. */
+export type WrittenDisruption = z.output<typeof disruption>;
 /** A failure domain as it is written, as far as it matters here. */
 export interface StruckDomain {
   readonly kind?: string | undefined;
@@ -66,7 +83,7 @@ export interface StruckDomain {
 }
 
 type Document = {
-  readonly disruptions?: readonly Written[] | undefined;
+  readonly disruptions?: readonly WrittenDisruption[] | undefined;
   readonly sites?: readonly StruckDomain[] | undefined;
 };
 
@@ -79,7 +96,7 @@ export const disruptions = section({
   spec: ({ disruptions: written, sites = [] }: Document, ground): readonly DisruptionSpec[] | undefined =>
     written
       ?.flatMap((one) => (one.kind === FIRST_YEAR ? firstYear(written, sites) : [one]))
-      .map((one) => specOf(one, ground)),
+      .map((one) => buildDisruption(one, ground)),
   findings({ disruptions: written = [] }: Document): Finding[] {
     const kinds = written.map(({ kind }) => kind);
     return written.flatMap(({ kind, ...own }, i): Finding[] => {
@@ -103,7 +120,7 @@ export const disruptions = section({
 });
 
 /** The kinds of the first year, but for those that the scenario has in its own words. */
-function firstYear(written: readonly Written[], sites: readonly StruckDomain[]): Written[] {
+function firstYear(written: readonly WrittenDisruption[], sites: readonly StruckDomain[]): WrittenDisruption[] {
   const sorts = sortsThatFail(sites);
   return OF_FIRST_YEAR.filter(
     (kind) => !written.some((one) => one.kind === kind) && !sorts.includes(SORT_OF_DOMAIN[kind] ?? ""),
@@ -116,7 +133,11 @@ const sortsThatFail = (sites: readonly StruckDomain[]): string[] =>
     ...sortsThatFail(inside),
   ]);
 
-function specOf(written: Written, { defaults, detection }: Ground): DisruptionSpec {
+/** Fills the fields that a disruption leaves out from the presets of its kind. */
+export function buildDisruption(
+  written: WrittenDisruption,
+  { defaults, detection }: Pick<Ground, "defaults" | "detection">,
+): DisruptionSpec {
   const { kind, every, perNode, found, mended, rollout, stops } = written;
   const preset = (field: string) => `disruption.${kind}.${field}`;
   const back = rollout === "blueGreen" ? "rollout.blueGreen.mended" : preset("mended");
@@ -124,14 +145,14 @@ function specOf(written: Written, { defaults, detection }: Ground): DisruptionSp
   const isDark = found === undefined && !has("found");
   return {
     origin: kind,
-    disruption: OF_ALL.some((own) => own === kind) ? "application" : "zone",
+    disruption: CLASSES[kind] ?? "zone",
     every: lifeOf(every ?? defaults.life(preset("every"), preset("every"))),
     perNode: perNode ?? (has("perNode") ? defaults.share(preset("perNode"), preset("perNode")) : undefined),
     isDark,
     found: isDark ? detection(undefined) : lawOf(found ?? defaults.law(preset("found"), preset("found"))),
     mended: lawOf(mended ?? defaults.law(back, back)),
     stops: stops ?? (rollout && defaults.share(`rollout.${rollout}.stops`, `rollout.${rollout}.stops`)),
-    mending: "manualRecovery",
+    mending: RECOVERY_PHASES[kind] ?? "manualRecovery",
     losesData: false,
   };
 }

@@ -122,7 +122,7 @@ export const domainNamed = (
 ): Finding[] => knownName("domain", path, name, domainNames(written), "there are no sites:");
 
 /** What a design of several sites has when nobody says: half of the nodes at each, the larger half at the first. */
-function twoSites(nodes: number): WrittenDomain[] {
+export function twoSites(nodes: number): WrittenDomain[] {
   const first = Math.ceil(nodes / 2);
   return [
     { name: "main", nodes: first },

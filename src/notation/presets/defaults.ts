@@ -1,9 +1,9 @@
 import { z } from "zod";
-import { crews, data, dataRate, duration, share } from "../document/fields.js";
+import { crews, data, dataRate, duration, rate, share } from "../document/fields.js";
 import { quote } from "../document/problem.js";
 import { describeLaw, describeLife } from "../laws/law.js";
 import { type LawNotation, law, life } from "../laws/lawNotation.js";
-import { formatDuration } from "../units/duration.js";
+import { formatDuration, YEAR } from "../units/duration.js";
 import type { Assumption } from "./assumption.js";
 import type { Catalogue, Preset } from "./presets.js";
 
@@ -15,6 +15,8 @@ export interface Defaults {
   life(what: string, preset: string): LawNotation;
   seconds(what: string, preset: string): number;
   share(what: string, preset: string): number;
+  /** Events per second. */
+  rate(what: string, preset: string): number;
   word(what: string, preset: string): string;
   flag(what: string, preset: string): boolean;
   /** Bytes, and bytes a second. */
@@ -49,6 +51,7 @@ export function defaultsFrom(catalogue: Catalogue): Defaults {
     life: (what, id) => use(what, id, life, describeLife),
     seconds: (what, id) => use(what, id, duration, formatDuration),
     share: (what, id) => use(what, id, share, (value) => `${Number((100 * value).toPrecision(12))} %`),
+    rate: (what, id) => use(what, id, rate, (value) => `${Number((value * YEAR).toPrecision(3))}/y`),
     word: (what, id) => use(what, id, aWord, (value) => value),
     flag: (what, id) => use(what, id, aFlag, String),
     data: (what, id) => use(what, id, data, (value) => `${value / 1e9} GB`),

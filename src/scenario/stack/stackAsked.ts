@@ -35,7 +35,8 @@ export function scenarioOfService(written: Written, name: string, service: Writt
   const sites = places && { ...counted(places), sites: placed(written.stack?.sites ?? [], places, cluster.nodes ?? 0) };
   const shared = [...COMMON, ...ASKED].filter((key) => !(key === "node" && cluster.nodeClasses));
   const common = Object.fromEntries(shared.flatMap((key) => (key in written ? [[key, written[key]]] : [])));
-  return { title: name, ...common, ...sites, ...cluster };
+  // The environment surrounds the stack once, not each of its services.
+  return { title: name, environment: "none", ...common, ...sites, ...cluster };
 }
 
 /** As many nodes as a service has in all places; where it names only these, it says how many itself. */

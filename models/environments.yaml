@@ -1,0 +1,15 @@
+# What surrounds a cluster. The outages themselves are the presets of disruptions.yaml and sites.yaml; docs/validation.md scores their sum.
+environment:
+  rangeFactor: {value: 12, grade: measured, source: "22 services (status pages, probes, own indicators): the logarithm of their downtime has a standard deviation of 1.5, and exp(1.645 × 1.5) is about 12"}
+changes:
+  deploys: {value: 20/month, grade: assumed, source: "one on each working day"}
+  failureRate: {value: 0.55%, low: 0.1%, high: 2.5%, grade: assumed, source: "disruption.release.every at 20 deploys a month; counts only deploys that take the service down"}
+# What a team can do about outages that redundancy does not prevent. No public record measures these effects.
+practice:
+  on-call:
+    found: {value: {lognormal: {mean: 5min, sigma: 0.8}}, low: {lognormal: {mean: 2min, sigma: 0.8}}, high: {lognormal: {mean: 15min, sigma: 0.8}}, grade: assumed, source: "alerts page an engineer around the clock, who responds within 5 minutes"}
+  overload-protection:
+    stops: {value: 80%, low: 50%, high: 95%, grade: assumed, source: "rate limits, load shedding and load tests keep most surges from taking the service down"}
+    mended: {value: {lognormal: {mean: 20min, sigma: 1}}, low: {lognormal: {mean: 5min, sigma: 1}}, high: {lognormal: {mean: 1h, sigma: 1}}, grade: assumed, source: "shed more load or add capacity, both prepared in advance"}
+  dependency-fallbacks:
+    stops: {value: 80%, low: 50%, high: 95%, grade: assumed, source: "timeouts, caches and a second provider keep the service up through most outages of a dependency"}

@@ -1,0 +1,62 @@
+import { z } from "zod";
+import { block, rate, share } from "../../notation/document/fields.js";
+import type { Finding } from "../../notation/document/problem.js";
+import { alsoCalled } from "../../notation/document/synonyms.js";
+import { law } from "../../notation/laws/lawNotation.js";
+
+/** Where a cluster can run. With `none`, nothing fails but what the scenario describes. */
+export const ENVIRONMENTS = ["cloud", "datacenter", "server-room", "none"] as const;
+export type EnvironmentName = (typeof ENVIRONMENTS)[number];
+
+/** What a team can do against outages that redundancy does not prevent, apart from how it releases. */
+export const PRACTICES = ["on-call", "overload-protection", "dependency-fallbacks"] as const;
+export type Practice = (typeof PRACTICES)[number];
+
+const environment = alsoCalled(z.enum(ENVIRONMENTS), {
+  datacenter: ["data centre", "colocation", "colo", "on-premises", "on-prem"],
+  cloud: ["public cloud", "aws", "azure", "gcp"],
+});
+
+const changes = block({
+  deploys: rate.optional().describe("How often a release is deployed: 20/month."),
+  failureRate: share
+    .optional()
+    .describe("Share of the deploys that take the service down if they reach every node: 5%."),
+  rollout: alsoCalled(z.enum(["all-at-once", "canary", "blueGreen"]), { "all-at-once": ["none", "big bang"] })
+    .optional()
+    .describe("canary and blueGreen stop most bad changes before they reach all users. Default: all-at-once."),
+  rollback: law.optional().describe("Time from noticing a bad change until it is undone: 10min."),
+});
+
+/** The scenario keys that describe what surrounds a cluster or a stack, and how its team works. */
+export const environmentFields = {
+  environment: environment
+    .optional()
+    .describe(
+      "Where it runs. Adds the outages that are typical there to the model: zones, regions or power, the network, storage, bad releases and configuration, overload, dependencies. Without this key they count only in the production forecast.",
+    ),
+  changes: changes
+    .optional()
+    .describe(
+      "How the team releases. Adds bad releases to the model; rollout and rollback also apply to configuration.",
+    ),
+  practices: z
+    .array(z.enum(PRACTICES))
+    .optional()
+    .describe(`What the team does against the outages of the environment: ${PRACTICES.join(", ")}.`),
+};
+
+export type Changes = z.output<typeof changes>;
+
+interface Document {
+  readonly changes?: Changes | undefined;
+  readonly disruptions?: readonly { readonly kind: string }[] | undefined;
+}
+
+/** Finds bad releases that are described twice, under `changes:` and under `disruptions:`. */
+export function checkChanges({ changes: written, disruptions = [] }: Document): Finding[] {
+  const index = disruptions.findIndex(({ kind }) => kind === "release");
+  if (written === undefined || index < 0) return [];
+  const message = "bad releases are also described under changes:, and would count twice; remove one of the two";
+  return [{ path: ["disruptions", index, "kind"], message }];
+}

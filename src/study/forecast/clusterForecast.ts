@@ -1,0 +1,75 @@
+import type { Forecast } from "../../answers/forecast.js";
+import { designNamed } from "../../architectures/registry.js";
+import type { ClusterSpec } from "../../cluster/spec.js";
+import type { Figures } from "../../figures/figures.js";
+import { simulatedFigures } from "../../figures/simulated.js";
+import { exponential } from "../../kernel/laws/exponential.js";
+import { YEAR } from "../../notation/units/duration.js";
+import type { Observation } from "../../readings/simulate/observers/observation.js";
+import type { Scenario } from "../../scenario/scenario.js";
+import { DEFAULT_ASK } from "../method/ask.js";
+import { replicate } from "../method/replications.js";
+import { onPlatform } from "../onPlatform.js";
+import type { Judged } from "./atRisk.js";
+import { type Cause, forecastProduction } from "./forecast.js";
+
+/** Forecasts the downtime of a cluster in production from the figures of its model. Null without an environment. */
+export function forecastCluster(
+  scenario: Scenario,
+  figures: Figures,
+  judged: Omit<Judged, "incidents">,
+  observe: (scenario: Scenario) => Observation,
+): Forecast | null {
+  const { name, isModeled, modeledOutages, simulatedCauses } = scenario.environment;
+  if (name === "none") return null;
+  const ofEnvironment = [...modeledOutages.map(({ origin }) => origin), ...(isModeled ? simulatedCauses : [])];
+  const own = listCauses(figures).filter(({ cause }) => !ofEnvironment.includes(cause));
+  const fromPresets = own.filter(({ cause }) => hasPresetRate(scenario, cause));
+  return forecastProduction(scenario, {
+    ...judged,
+    incidents: figures.incidents,
+    unavailability: figures.unavailability,
+    serviceUnavailability: figures.perService.unavailability,
+    clusterUnavailability: ofEnvironment.length > 0 ? sumCauses(own) : undefined,
+    presetShare: own.length > 0 ? sumCauses(fromPresets) / sumCauses(own) : 1,
+    simulatedCauses: (isModeled ? listCauses(figures) : simulateAdditions(scenario, observe)).filter(({ cause }) =>
+      simulatedCauses.includes(cause),
+    ),
+  });
+}
+
+function listCauses({ downtimeByOrigin }: Pick<Figures, "downtimeByOrigin">): Cause[] {
+  const causes = Object.entries(downtimeByOrigin).map(([cause, { mean }]) => ({
+    cause,
+    unavailability: (mean ?? 0) / YEAR,
+  }));
+  return causes.filter(({ unavailability }) => unavailability > 0);
+}
+
+const sumCauses = (causes: readonly Cause[]): number =>
+  causes.reduce((sum, { unavailability }) => sum + unavailability, 0);
+
+const hasPresetRate = ({ assumptions }: Scenario, cause: string): boolean =>
+  assumptions.some(({ what }) => what.endsWith(`.${cause}.life`) || what.endsWith(`.${cause}.every`));
+
+/** The added causes make up a few percent of a forecast, and a few hundred events give them to about 10%. */
+const SHORT_RUN = { years: 100, replications: 20, maxEvents: 10_000 } as const;
+
+/** Simulates the cluster with the environment's sites and partitions. Nodes do not fail meanwhile, so that all events go to those. */
+function simulateAdditions(scenario: Scenario, observe: (scenario: Scenario) => Observation): Cause[] {
+  const { otherSpec } = scenario.environment;
+  if (otherSpec === undefined) return [];
+  const platform = scenario.platform && { ...scenario.platform, notes: undefined };
+  const { spec } = onPlatform({ ...scenario, platform, spec: otherSpec });
+  const quiet = { ...scenario, spec: stopNodeFailures(spec), horizon: SHORT_RUN.years * YEAR, warmup: 0 };
+  const { model } = designNamed(scenario.architecture, quiet.spec);
+  const { replications, maxEvents } = SHORT_RUN;
+  const sample = replicate(model, observe(quiet), { ...DEFAULT_ASK, seed: scenario.seed, replications, maxEvents });
+  return listCauses(simulatedFigures(model, sample, null, DEFAULT_ASK.level, quiet.horizon));
+}
+
+function stopNodeFailures(spec: ClusterSpec): ClusterSpec {
+  const life = exponential({ mean: Number.POSITIVE_INFINITY });
+  const classes = spec.classes.map((kind) => ({ ...kind, modes: kind.modes.map((mode) => ({ ...mode, life })) }));
+  return { ...spec, classes, disruptions: undefined, maintenance: undefined };
+}

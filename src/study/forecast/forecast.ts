@@ -1,0 +1,86 @@
+import type { Forecast } from "../../answers/forecast.js";
+import type { Estimate } from "../../kernel/estimators/estimates.js";
+import { YEAR } from "../../notation/units/duration.js";
+import type { Scenario } from "../../scenario/scenario.js";
+import { type Judged, listTargetsAtRisk } from "./atRisk.js";
+import { listEnvironmentOutages, sumUnavailability } from "./environmentOutages.js";
+
+/** What the model says of a cluster or a stack. */
+export interface Modeled extends Judged {
+  /** Of the whole, and of one of its services. */
+  readonly unavailability: Estimate;
+  readonly serviceUnavailability: Estimate;
+  /** Of one service without the environment, where the model tells that more precisely than a subtraction does. */
+  readonly clusterUnavailability?: number | undefined;
+  /** Share of the model's downtime, outside the environment, that comes from causes whose failure rates are presets. */
+  readonly presetShare: number;
+  /** The environment's causes that had to be simulated, each with its unavailability of one service. */
+  readonly simulatedCauses: readonly Cause[];
+}
+
+export interface Cause {
+  readonly cause: string;
+  readonly unavailability: number;
+}
+
+/**
+ * Forecasts the downtime in production: the model's, in series with the outages of the environment that it leaves out. The range scales
+ * whatever rests on presets by the spread between real services, and takes the confidence interval of the rest. Null without an environment.
+ */
+export function forecastProduction(scenario: Scenario, modeled: Modeled): Forecast | null {
+  const { name, isModeled, rangeFactor, assumptions } = scenario.environment;
+  if (name === "none") return null;
+  const outages = listEnvironmentOutages(scenario);
+  const independent = sumUnavailability(outages);
+  const included = sumUnavailability(outages.filter((outage) => outage.isModeled));
+  const simulated = modeled.simulatedCauses.reduce((sum, { unavailability }) => sum + unavailability, 0);
+  /** Takes out what the model has of the environment. */
+  const isolate = (down: number) => Math.max(0, (down - included) / (1 - included) - (isModeled ? simulated : 0));
+  const forecast = ({ mean, low, high }: Estimate) => {
+    const cluster = isolate(mean ?? 0);
+    const expected = isModeled && mean !== null ? mean : inSeries(cluster + simulated, independent);
+    const specified = (1 - modeled.presetShare) * cluster;
+    const fromPresets = Math.max(0, expected - specified);
+    const error = (bound: number) => (mean === null ? 0 : (1 - modeled.presetShare) * (bound - mean));
+    const end = (bound: number, factor: number) =>
+      inSeries(Math.max(0, specified + (isModeled ? 0 : error(bound))), scaleOdds(fromPresets, factor));
+    const least = Math.min(expected, end(low, 1 / rangeFactor));
+    const most = Math.max(expected, end(Math.min(1, high), rangeFactor));
+    return {
+      downtimePerYear: { mean: expected * YEAR, low: least * YEAR, high: most * YEAR },
+      availability: { mean: 1 - expected, low: 1 - most, high: 1 - least },
+    };
+  };
+  const perService = forecast(modeled.serviceUnavailability);
+  const cluster = modeled.clusterUnavailability ?? isolate(modeled.serviceUnavailability.mean ?? 0);
+  const causes = [{ cause: "cluster", unavailability: cluster }, ...modeled.simulatedCauses, ...outages];
+  return {
+    environment: name,
+    isModeled,
+    ...forecast(modeled.unavailability),
+    perService,
+    clusterDowntimePerYear: cluster * YEAR,
+    causes: apportion(perService.downtimePerYear.mean, causes),
+    atRisk: isModeled ? [] : listTargetsAtRisk(scenario, modeled, perService.availability.mean, outages),
+    assumptions: assumptions.map(({ what, value, grade, source }) => ({ what, value, grade, source })),
+  };
+}
+
+/** The unavailability of two independent things that are both needed. */
+const inSeries = (a: number, b: number): number => Math.min(1, a + b - a * b);
+
+/** Multiplies the ratio of downtime to uptime, which keeps the result below one. */
+const scaleOdds = (down: number, factor: number): number => (down * factor) / (1 - down + down * factor);
+
+/** Divides the downtime among its causes, in proportion to what each would cause alone. */
+function apportion(downtimePerYear: number, causes: readonly Cause[]): Forecast["causes"] {
+  const total = causes.reduce((sum, { unavailability }) => sum + unavailability, 0);
+  return causes
+    .filter(({ unavailability }) => unavailability > 0)
+    .map(({ cause, unavailability }) => ({
+      cause,
+      downtimePerYear: (downtimePerYear * unavailability) / total,
+      share: unavailability / total,
+    }))
+    .sort((a, b) => b.share - a.share);
+}
