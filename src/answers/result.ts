@@ -15,6 +15,7 @@ import {
 import { FORMS } from "../figures/list.js";
 import { againstHistory } from "./fit.js";
 import { forecast } from "./forecast.js";
+import { sloResultSchema } from "./slo.js";
 
 export type { Method } from "../figures/figures.js";
 export type { Insight, YearlyDowntime } from "../figures/forms.js";
@@ -227,6 +228,7 @@ export const resultSchema = z
       .describe("Defaults in use, by how far they move the downtime; most first."),
     cost,
     forecast: forecast.exactOptional().describe("Absent with environment: none."),
+    slo: sloResultSchema.exactOptional(),
     history: againstHistory.exactOptional(),
   })
   .describe("Times in seconds, rates per year of 8 766 h, shares of one.");

@@ -5,6 +5,7 @@ import { hasTelltaleKey, resemblesScenario } from "../scenario/recognize.js";
 import { readSource } from "./files.js";
 import { textsOf } from "./flags/given.js";
 import type { About } from "./imported.js";
+import { readSloFile } from "./sloFiles.js";
 
 /**
  * Whether a file belongs to another program, known or not, rather than being a scenario. The importers are loaded only when in doubt.
@@ -17,14 +18,19 @@ export async function isForeign(file: string): Promise<boolean> {
   return formatOf(source) !== undefined || !resemblesScenario(source.text, file, loadCatalogue());
 }
 
-/** Where a command takes one scenario, several files of other programs may stand for it: those after the first. */
+/**
+ * Returns the files after the first, where a command that takes one scenario is given several files of other programs instead, or
+ * SLO files beside it.
+ */
 export async function furtherFiles(words: readonly string[]): Promise<string[]> {
   const files = words.slice(
     0,
     [...words, "-"].findIndex((word) => word.startsWith("-")),
   );
   if (files.length < 2 || !files.every(existsSync)) return [];
-  return (await Promise.all(files.map(isForeign))).every(Boolean) ? files.slice(1) : [];
+  const slos = await Promise.all(files.map(readSloFile));
+  const others = files.filter((_, i) => !slos[i]?.holdsOnlySlos);
+  return others.length < 2 || (await Promise.all(others.map(isForeign))).every(Boolean) ? files.slice(1) : [];
 }
 
 /** Lets the files of other programs that a call names read as scenarios. @returns what was understood of each. @throws InputProblems */

@@ -12,6 +12,7 @@ import { knownFlags } from "./flags/given.js";
 import { withPoolFlags } from "./flags/poolFlags.js";
 import { furtherFiles, takeForeign } from "./foreign.js";
 import type { About } from "./imported.js";
+import { resolveSloFiles } from "./sloFiles.js";
 import { Exit } from "./terminal/exit.js";
 import { flagsMeant, InOtherWords, requireOnce, withDesignNamed, withShortDashes } from "./terminal/meant.js";
 import { notUnderstood, requireNoFileForJson } from "./terminal/notUnderstood.js";
@@ -115,14 +116,17 @@ async function obey(words: readonly string[], queue: string | undefined): Promis
     cli.command(command, describe, read as never, async (flags: Record<string, unknown>) => {
       requireOnce(flags);
       requireNoFileForJson(flags, words);
-      const meant = {
+      const given = {
         files: further,
         ...withDesignNamed(flags, knownFlags(cli)),
         ...(flags.queue ? { queue: queue ?? "" } : {}),
       };
+      const { flags: meant, understood: aboutSlo } = about
+        ? await resolveSloFiles(given, knownFlags(cli))
+        : { flags: given, understood: [] };
       const isShard = knownFlags(cli).includes("shard") && (flags.shard ?? flags.out) !== undefined;
       const isForPrograms = isShard || flags.json || !knownFlags(cli).includes("details");
-      const understood = about ? await takeForeign(meant, about) : [];
+      const understood = about ? [...(await takeForeign(meant, about)), ...aboutSlo] : [];
       for (const text of understood) (isForPrograms ? process.stderr : process.stdout).write(text);
       const whole = () => handler(meant);
       const work = isShard

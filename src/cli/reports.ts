@@ -12,16 +12,17 @@ import {
 import { comparisonReport } from "../report/comparison.js";
 import { drillReport } from "../report/page/drillReport.js";
 import { resultReport } from "../report/page/resultReport.js";
+import { withSloReport } from "../report/slo.js";
 import { stackReport } from "../report/stack.js";
 import { sweepReport } from "../report/sweep.js";
 
 /** How each kind of answer is drawn and reported; loaded only when somebody asks. */
 export const REPORTS = {
-  result: { charts: chartsOfResult, report: resultReport },
-  stack: { charts: chartsOfStack, report: stackReport },
-  comparison: { charts: chartsOfComparison, report: comparisonReport },
+  result: { charts: chartsOfResult, report: withSloReport(resultReport) },
+  stack: { charts: chartsOfStack, report: withSloReport(stackReport) },
+  comparison: { charts: chartsOfComparison, report: withSloReport(comparisonReport) },
   plan: { charts: chartsOfPlan, report: planReport },
   drill: { charts: chartsOfDrill, report: drillReport },
-  sweep: { charts: chartsOfSweep, report: sweepReport },
+  sweep: { charts: chartsOfSweep, report: withSloReport(sweepReport) },
   capacity: { charts: chartsOfCapacity, report: capacityReport },
 };

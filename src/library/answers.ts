@@ -11,6 +11,7 @@ import { answer } from "../study/answer.js";
 import { compare as compareDesigns } from "../study/compare/compare.js";
 import { playDrill } from "../study/drill/drill.js";
 import { type Ask, DEFAULT_ASK } from "../study/method/ask.js";
+import { addSlo, addStackSlo } from "../study/slo/assessSlo.js";
 import { answerStack } from "../study/stack/stackAnswer.js";
 import { loadCatalogue } from "./catalogue.js";
 import {
@@ -33,8 +34,8 @@ import { verifying, verifyingAsk } from "./verifying.js";
  */
 export function simulate(scenario: Given, overrides: Overrides = {}, ask: Partial<Ask> = {}): Result {
   const how = askFrom(ask);
-  const { scenario: asked, design } = questionFrom(scenario, overrides);
-  return answer(asked, design, how);
+  const question = questionFrom(scenario, overrides);
+  return addSlo(answer(question.scenario, question.design, how), question, how);
 }
 
 /** Solves a scenario exactly as a Markov chain; `notes` name the laws that had to be replaced. @throws ScenarioError */
@@ -49,7 +50,8 @@ export function solve(scenario: Given, overrides: Overrides = {}, ask: Partial<A
  */
 export function stack(scenario: Given, overrides: Overrides = {}, ask: Partial<Ask> = {}): StackResult {
   const how = askFrom(ask);
-  return answerStack(stackFrom(scenario, overrides), how);
+  const question = stackFrom(scenario, overrides);
+  return addStackSlo(answerStack(question, how), question, how);
 }
 
 /**

@@ -10,6 +10,7 @@ export type Overrides = Readonly<Record<string, string>>;
 
 const FLAGS: Readonly<Record<string, string>> = {
   architecture: "--arch",
+  "slo.target": "--slo",
   "drill.thresholds": "--threshold",
   "platform.name": "--platform",
   "experiment.thresholds": "--threshold",
@@ -66,6 +67,7 @@ export function overlaid(
   });
   for (const [path, text] of Object.entries(overrides)) {
     if (orphans.includes(path)) continue;
+    if (path.startsWith("slo.")) data = expandSloShorthand(data);
     const read = readYaml(text, flagOf(path));
     const shell = eatenByShell(path, text);
     const said = shell === "" ? read.problems : read.problems.slice(0, 1);
@@ -75,6 +77,12 @@ export function overlaid(
     if (read.problems.length === 0) data = withField(data, path.split("."), text.trim() === "" ? "" : read.data);
   }
   return { data, problems };
+}
+
+/** Rewrites `slo: 99.9%` as `slo: {target: 99.9%}`, so that a flag for another of its keys leaves the target in place. */
+function expandSloShorthand(document: unknown): unknown {
+  const slo = fieldOf(document, "slo");
+  return typeof slo === "string" || typeof slo === "number" ? withField(document, ["slo", "target"], slo) : document;
 }
 
 /** Paths of settings that flags give while nothing says of what platform. */

@@ -33,6 +33,7 @@ import { contractOf, listOf, priceListName, priceListOf } from "./prices/prices.
 import { redactProblems } from "./redact.js";
 import type { Scenario } from "./scenario.js";
 import { scenarioSchema, type Written } from "./schema.js";
+import { resolveSlo } from "./slo.js";
 import { detectionOf, specOf } from "./spec.js";
 import { stackOf } from "./stack/stackAsked.js";
 
@@ -213,6 +214,7 @@ function scenarioOf(written: Written, fileName: string, catalogue: Catalogue, ar
       rtoAt: written.objectives?.rtoAt ?? "clients",
       compliance: written.objectives?.compliance ?? defaults.share("objectives.compliance", "operations.compliance"),
     },
+    slo: resolveSlo(written.slo, written.objectives?.availability),
     downtimeCost: written.downtimeCost,
     slaCredit: written.slaCredit,
     state: written.state ?? (defaults.word("state", "operations.state") === "stateless" ? "stateless" : "stateful"),

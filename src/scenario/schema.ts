@@ -11,6 +11,7 @@ import { expectation } from "./prices/expectation.js";
 import { needs } from "./prices/needsSchema.js";
 import { prices } from "./prices/pricesSchema.js";
 import { slaCredit } from "./prices/slaCredit.js";
+import { sloSchema } from "./slo.js";
 import { stack } from "./stack/stackSchema.js";
 
 export const scenarioSchema = block({
@@ -23,6 +24,7 @@ export const scenarioSchema = block({
   warmup: duration.optional().describe("Time at the start that long-run figures leave out."),
   seed: z.union([z.string(), z.number()]).optional().describe("Any text; the same seed gives the same figures."),
   objectives: objectives.optional(),
+  slo: sloSchema.optional(),
   downtimeCost: downtimeCost.optional(),
   slaCredit: slaCredit.optional(),
   prices: prices

@@ -26,6 +26,7 @@ import { conclude, told } from "../outputs/conclude.js";
 import { fileToWrite } from "../outputs/fileToWrite.js";
 import { writeWhole } from "../outputs/write.js";
 import { questionOf, scenarioRead } from "../question.js";
+import { checkSloFile } from "../sloFiles.js";
 import { Exit } from "../terminal/exit.js";
 import { endProgress, progressLine } from "../terminal/progress.js";
 import { printInputWarnings } from "../terminal/warn.js";
@@ -94,7 +95,9 @@ async function checked(flags: Flags): Promise<{ sound: string[]; problems: Probl
   const [sound, foreign, problems]: [string[], string[], Problem[]] = [[], [], []];
   for (const file of flags.scenarios as string[]) {
     try {
-      if (await isForeign(file)) foreign.push(file);
+      const slo = await checkSloFile(file);
+      if (slo !== undefined) sound.push(slo);
+      else if (await isForeign(file)) foreign.push(file);
       else sound.push(`${file}: ${understood(file, flags.json === true).join("\n  ")}\n`);
     } catch (error) {
       problems.push(...problemsIn(error));

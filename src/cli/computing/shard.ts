@@ -16,7 +16,19 @@ type Flags = Readonly<Record<string, unknown>>;
 
 /** Flags that name files beside the scenario, or say how to read or draw them: they are given to `merge`. */
 export const OF_MERGE = ["csv", "chart", "dark", "draw", "report", "junit", "evidence", ...Object.keys(HISTORY_BESIDE)];
-const NO_QUESTION = [...OF_MERGE, ...OF_COMPUTING, "shard", "out", "json", "details", "scenario", "files", "_", "$0"];
+const NO_QUESTION = [
+  ...OF_MERGE,
+  ...OF_COMPUTING,
+  "shard",
+  "out",
+  "json",
+  "details",
+  "scenario",
+  "files",
+  "sloFiles",
+  "_",
+  "$0",
+];
 
 /** Those flags that say what is asked. */
 export const askedBy = (flags: Flags): Flags =>

@@ -13,6 +13,7 @@ import { LONGEST_HORIZON } from "../../scenario/checks.js";
 import type { Overrides } from "../../scenario/overrides.js";
 import { scenarioSchema } from "../../scenario/schema.js";
 import { settingOverrides, text } from "./given.js";
+import { readSloFlags } from "./sloFlags.js";
 
 /** Those of objectives, which say what they are: `rtoFrom` is --rto-from. */
 const ofObjectives = Object.fromEntries(
@@ -117,7 +118,11 @@ export function overridesOf(flags: Readonly<Record<string, unknown>>): Overrides
       return [field, written ? written(text) : inYaml(field, text)] as const;
     }),
   );
-  return { ...Object.fromEntries(overrides), ...settingOverrides(flags.set, "platform.settings") };
+  return {
+    ...Object.fromEntries(overrides),
+    ...readSloFlags(flags),
+    ...settingOverrides(flags.set, "platform.settings"),
+  };
 }
 
 /** The same for one value of a flag by its name; a name that is no flag is the path of a field, or a setting of the platform. */

@@ -7,7 +7,7 @@ import { isSamePlace, type Place, placeOf, reasonOf } from "./place.js";
 type Flags = Readonly<Record<string, unknown>>;
 
 /** Words of a call that name what is read, and flags that name what is written. */
-const READ = ["scenario", "scenarios", "others", "files", "diff"];
+const READ = ["scenario", "scenarios", "others", "files", "sloFiles", "diff"];
 const WRITTEN = ["out", "save", "csv", "chart", "report", "junit", "sarif", "evidence", "history"];
 
 /**

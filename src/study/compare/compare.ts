@@ -11,6 +11,7 @@ import { type Ask, isOver, type Progress, withPart } from "../method/ask.js";
 import { type Choice, UNCHOSEN } from "../method/choice.js";
 import { beginTogether } from "../method/replications.js";
 import { answersTo } from "../method/several.js";
+import { addSlo } from "../slo/assessSlo.js";
 import { asOftenAsItTakes, purchaseOf, type SameWork } from "./purchases.js";
 
 /**
@@ -57,7 +58,9 @@ export function compare(
   });
   const { services, because, bought } = work;
   return {
-    results: withSpared(contenders, results),
+    results: withSpared(contenders, results).map((result, i) =>
+      addSlo(result, contenders[i]!, withPart(ask, 1 / (contenders.length - i))),
+    ),
     differences: others,
     unit: { services, because },
     purchases: bought.map((one) => purchaseOf(one, results)),

@@ -5,6 +5,7 @@ import type { Problem } from "../../notation/document/problem.js";
 import { answerBy, type Question } from "../answer.js";
 import type { Ask } from "../method/ask.js";
 import { answersTo } from "../method/several.js";
+import { addSlo } from "../slo/assessSlo.js";
 import { chosenInTime, withSpared } from "./compare.js";
 
 /** Every combination of the values, the last name changing fastest. */
@@ -19,7 +20,8 @@ export type Asked = Question | { readonly problems: readonly Problem[] };
 
 const cellOf = task("cell", ({ scenario, design, ask }: Question & { readonly ask: Ask }): Result => {
   const alike = { ...ask, inPowersOfTwo: true };
-  return answerBy(chosenInTime({ scenario, design }, ask), scenario, design, alike);
+  const result = answerBy(chosenInTime({ scenario, design }, ask), scenario, design, alike);
+  return addSlo(result, { scenario, design }, ask);
 });
 
 /**

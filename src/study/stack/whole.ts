@@ -126,7 +126,8 @@ function paidBack(question: StackQuestion, ask: Ask): Estimate {
   return credits(sample, model.services.count, ask.level);
 }
 
-function observationOf(question: StackQuestion): Observation {
+/** What a replication of the whole stack is to observe. */
+export function observationOf(question: StackQuestion): Observation {
   const { horizon, warmup, objectives } = question.scenario;
   const rto = askedOf(objectives.rto, "node") ?? Number.POSITIVE_INFINITY;
   return {

@@ -3,6 +3,7 @@ import { inJson } from "../../../answers/json.js";
 import { rowsOf, willDo } from "../../../answers/rows.js";
 import { type Place, sweepSchema } from "../../../answers/sweep.js";
 import { eachAwaited, InputProblems } from "../../../library/inputProblems.js";
+import { withSloText } from "../../../report/slo.js";
 import { sweepCsv, sweepText } from "../../../report/sweep.js";
 import { type Asked, placesOf, sweep } from "../../../study/compare/sweep.js";
 import { askOf, withAskFlags } from "../../flags/askFlags.js";
@@ -10,6 +11,7 @@ import { text, yesNo } from "../../flags/given.js";
 import { withChartFlags } from "../../flags/outputFlags.js";
 import { overridesBy, overridesOf, withScenarioFlags } from "../../flags/scenarioFlags.js";
 import { withShardFlags } from "../../flags/shardFlags.js";
+import { withSloFlags } from "../../flags/sloFlags.js";
 import { variedOf } from "../../flags/varyFlags.js";
 import { conclude, told } from "../../outputs/conclude.js";
 import { fileToWrite } from "../../outputs/fileToWrite.js";
@@ -31,7 +33,7 @@ const VARY =
 const CSV = "write the table to this .csv file, one row a combination (UTF-8; in Excel: Data, From Text/CSV)";
 
 export const builder = (yargs: Argv): Argv =>
-  withChartFlags(withShardFlags(withAskFlags(withScenarioFlags(yargs))), ["sweep"])
+  withChartFlags(withShardFlags(withAskFlags(withSloFlags(withScenarioFlags(yargs)))), ["sweep"])
     .default("max-events", "200000")
     .options({
       vary: text("Scenario:", VARY),
@@ -59,7 +61,7 @@ export async function handler(flags: Record<string, unknown>): Promise<number> {
   const origin = { scenarios: [flags.scenario as string | undefined] };
   await conclude(
     [csv && (() => writeWhole(csv, sweepCsv(found))), () => writePictures(pictures, "sweep", found, origin)],
-    () => told(flags, found, inJson(sweepSchema), sweepText),
+    () => told(flags, found, inJson(sweepSchema), withSloText(sweepText)),
   );
   return rowsOf(found).some(willDo) ? Exit.DONE : Exit.MISSED;
 }

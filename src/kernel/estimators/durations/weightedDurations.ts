@@ -104,6 +104,26 @@ export class WeightedDurations {
     };
   }
 
+  /**
+   * Lists the durations of the replications whose number leaves the remainder `batch` when divided by `batches`, a divisor of 32. Each
+   * bin is given at its middle.
+   */
+  listBatch(batch: number, batches: number): { seconds: number; weight: number }[] {
+    this.sorted ??= this.bins();
+    const groups = this.groups.filter((_, group) => group % batches === batch);
+    return this.sorted.bins.map((bin) => ({
+      seconds: (this.least[bin]! + this.greatest[bin]!) / 2,
+      weight: groups.reduce((sum, weights) => sum + weights[bin]!, 0),
+    }));
+  }
+
+  /** Rounds a duration up to one that was added: to itself if it is the shortest in its bin, otherwise to the longest there. */
+  roundUp(seconds: number): number {
+    this.sorted ??= this.bins();
+    const bin = this.sorted.bins.find((one) => this.greatest[one]! >= seconds);
+    return bin === undefined || seconds <= this.least[bin]! ? seconds : this.greatest[bin]!;
+  }
+
   private binOf(key: number): number {
     const octave = this.octaves[key >>> 8] ?? this.openOctave(key >>> 8);
     const known = octave[key & 255];

@@ -1,0 +1,138 @@
+import { existsSync } from "node:fs";
+import type { SloFile } from "../imports/slo/definitions.js";
+import { mentionsSloFormat } from "../imports/slo/recognize.js";
+import type { ImportedSlo } from "../imports/slo/select.js";
+import { InputProblems, inputProblem } from "../library/inputProblems.js";
+import { printable } from "../notation/document/printable.js";
+import { Unreadable } from "../notation/source/source.js";
+import { parseAvailability } from "../notation/units/timeShare.js";
+import { quoted } from "../report/words/groundsText.js";
+import { wrapped } from "../report/words/layout.js";
+import { hasTelltaleKey } from "../scenario/recognize.js";
+import { readSource, STDIN } from "./files.js";
+import { textsOf } from "./flags/given.js";
+import { textStyle } from "./flags/outputFlags.js";
+
+type Flags = Readonly<Record<string, unknown>>;
+
+/** The SLOs in a file; undefined if it has none of Sloth, Pyrra or OpenSLO. The readers are loaded only then. @throws InputProblems */
+export async function readSloFile(file: string): Promise<SloFile | undefined> {
+  const source = readSource(file);
+  if (!mentionsSloFormat(source.text) || hasTelltaleKey(source.text)) return undefined;
+  const { findSlos } = await import("../imports/slo/definitions.js");
+  try {
+    return findSlos(source);
+  } catch (error) {
+    throw error instanceof Unreadable ? new InputProblems([error.problem]) : error;
+  }
+}
+
+/** A call whose SLO files have been turned into flags, and what was understood of them. */
+interface Resolved {
+  readonly flags: Flags;
+  readonly understood: readonly string[];
+}
+
+/**
+ * Replaces the SLO files of a call, given as `--slo FILE` or among its other files, by the flags that say the same. A command that
+ * assesses no SLO takes the target as its availability objective, if it has one.
+ * @param known the flags of the command.
+ * @throws InputProblems
+ */
+export async function resolveSloFiles(given: Flags, known: readonly string[]): Promise<Resolved> {
+  const named = [...textsOf(given.scenario), ...textsOf(given.others), ...textsOf(given.files)];
+  const beside = new Map<string, SloFile>();
+  for (const file of given.scenario === undefined ? [] : named) {
+    // A file that cannot be read is reported by whoever reads it as a scenario.
+    const found = existsSync(file) || file === STDIN ? await readSloFile(file) : undefined;
+    if (found) beside.set(file, found);
+  }
+  const dedicated = [...beside.keys()].filter((file) => beside.get(file)!.holdsOnlySlos);
+  const explicit = findExplicitFile(given.slo);
+  const name = given["slo-name"] === undefined ? undefined : String(given["slo-name"]);
+  if (name !== undefined && explicit === undefined && (beside.size === 0 || given.slo !== undefined))
+    throw inputProblem("--slo-name", "selects one of the SLOs in a file; name the file with --slo, or leave this out");
+  if (explicit === undefined && beside.size === 0) return { flags: given, understood: [] };
+
+  const flags = { ...withoutFiles(given, named, dedicated), sloFiles: [...dedicated, ...textsOf(explicit)] };
+  if (explicit !== undefined) {
+    const found = await readSloFile(explicit);
+    if (!found) throw inputProblem(explicit, "is not a Sloth, Pyrra or OpenSLO file (or give a target: --slo 99.9%)");
+    const selected = await select([found], name);
+    if ("none" in selected) throw inputProblem(explicit, `${selected.none}; give a target (such as --slo 99.9%)`);
+    return applySlo(flags, selected);
+  }
+  if (dedicated.length === named.length && given.arch === undefined && known.includes("slo"))
+    throw inputProblem(
+      named[0]!,
+      "defines SLOs but no cluster; add a scenario, config files or an architecture",
+      `hasim run ${quoted(named[0]!)} --arch n+1`,
+    );
+  const flag = ["slo", "availability"].find((one) => known.includes(one));
+  if (flag === undefined || given[flag] !== undefined) {
+    const why = flag === undefined ? "this command has no use for an SLO" : `--${flag} takes precedence`;
+    return { flags, understood: dedicated.map((file) => formatNotes([`${file}: not used, as ${why}.`])) };
+  }
+  const files = flag === "slo" ? [...beside.keys()] : dedicated;
+  if (files.length === 0) return { flags, understood: [] };
+  try {
+    const selected = await select(
+      files.map((file) => beside.get(file)!),
+      name,
+    );
+    if (!("none" in selected)) return flag === "slo" ? applySlo(flags, selected) : applyAvailability(flags, selected);
+    if (name !== undefined) throw inputProblem("--slo-name", `${selected.none}; choose another, or leave this out`);
+    return { flags, understood: [formatNotes([`${files.join(", ")}: not used: ${selected.none}.`])] };
+  } catch (error) {
+    // A manifest is there for its workloads, and stays usable if an SLO among them is not.
+    if (!(error instanceof InputProblems) || dedicated.length > 0 || name !== undefined) throw error;
+    const [{ file, path, message }] = error.problems as [InputProblems["problems"][number]];
+    return { flags, understood: [formatNotes([`${file}: its SLOs are not used: ${path} ${message}.`])] };
+  }
+}
+
+/** The file that `--slo` names; undefined if it gives a target, well formed or not. */
+function findExplicitFile(value: unknown): string | undefined {
+  const text = value === undefined ? "" : String(value);
+  if (text === "" || "value" in parseAvailability(text)) return undefined;
+  return text === STDIN || existsSync(text) || /\.(ya?ml|json)$/i.test(text) ? text : undefined;
+}
+
+/** `compare` has its further files as `others`, every other command as `files`. */
+function withoutFiles(flags: Flags, named: readonly string[], removed: readonly string[]): Flags {
+  if (removed.length === 0) return flags;
+  const [scenario, ...rest] = named.filter((file) => !removed.includes(file));
+  return { ...flags, scenario, [textsOf(flags.others).length > 0 ? "others" : "files"]: rest };
+}
+
+async function select(files: readonly SloFile[], name: string | undefined): Promise<ImportedSlo | { none: string }> {
+  const { selectSlo } = await import("../imports/slo/select.js");
+  const definitions = files.flatMap((file) => file.definitions);
+  const selection = selectSlo(definitions, name, "--slo-name");
+  if ("problems" in selection) throw new InputProblems(selection.problems);
+  return selection;
+}
+
+const applySlo = (flags: Flags, { slo, notes }: ImportedSlo): Resolved => ({
+  flags: { ...flags, slo: slo.target, window: flags.window ?? slo.window, "slo-name": undefined },
+  understood: [formatNotes(notes)],
+});
+
+const applyAvailability = (flags: Flags, { slo, notes }: ImportedSlo): Resolved => ({
+  flags: { ...flags, availability: slo.target },
+  understood: [formatNotes([notes[0]!, "It is used as the long-run availability objective."])],
+});
+
+/** The first sentence at the margin and the others indented, with a blank line after them. */
+function formatNotes(notes: readonly string[]): string {
+  const { width } = textStyle();
+  return `${printable(notes.flatMap((note, i) => wrapped(i === 0 ? note : `  ${note}`, width, 2)).join("\n"))}\n\n`;
+}
+
+/** What `check` says about a file that holds only SLOs; undefined for any other file. @throws InputProblems */
+export async function checkSloFile(file: string): Promise<string | undefined> {
+  const found = await readSloFile(file);
+  if (!found?.holdsOnlySlos) return undefined;
+  const selected = await select([found], undefined);
+  return formatNotes("none" in selected ? [`${file}: ${selected.none}.`] : selected.notes).slice(0, -1);
+}

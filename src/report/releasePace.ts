@@ -1,0 +1,53 @@
+import { placeText } from "../answers/rows.js";
+import type { SloResult } from "../answers/slo.js";
+import type { Place } from "../answers/sweep.js";
+import { alike } from "../notation/document/keys.js";
+import { parseRate } from "../notation/units/rate.js";
+import { ALLOWED_MISSES } from "../study/slo/estimateSlo.js";
+import { formatProbability, formatTarget, selectDeciding } from "./sloFormat.js";
+
+/** One point of a sweep. */
+interface Point {
+  readonly at: Place;
+  readonly slo: SloResult;
+}
+
+/** With more combinations of the other varied values, the table says it better. */
+const MAX_SENTENCES = 6;
+
+/**
+ * Says how often a team may deploy and still keep its SLO in 95% of windows: one sentence for each combination of the other varied
+ * values. Returns none unless `changes.deploys` is varied and there is a target.
+ */
+export function describeReleasePace(varied: readonly string[], points: readonly Point[]): string[] {
+  const name = varied.find((one) => [alike("changes.deploys"), "deploys"].includes(alike(one)));
+  if (name === undefined) return [];
+  const groups = new Map<string, Point[]>();
+  for (const point of points.filter(({ slo }) => slo.target !== null)) {
+    const { [name]: _, ...others } = point.at;
+    groups.set(placeText(others), [...(groups.get(placeText(others)) ?? []), point]);
+  }
+  if (groups.size > MAX_SENTENCES) return [];
+  return [...groups].map(([others, group]) => {
+    const sentence = describeGroup(name, group);
+    return others === "" ? sentence[0]!.toUpperCase() + sentence.slice(1) : `With ${others}: ${sentence}`;
+  });
+}
+
+function describeGroup(name: string, group: readonly Point[]): string {
+  const sorted = group.toSorted((a, b) => readRate(a.at[name]!) - readRate(b.at[name]!));
+  const miss = ({ slo }: Point) => selectDeciding(slo).intervals.missProbability!;
+  const failing = sorted.findIndex((point) => miss(point).mean! > ALLOWED_MISSES);
+  const [allowed, tooMany] = failing < 0 ? [sorted.at(-1), undefined] : [sorted[failing - 1], sorted[failing]];
+  const { target, inProduction } = sorted[0]!.slo;
+  const goal = `${formatTarget(target!)} in ${100 * (1 - ALLOWED_MISSES)}% of windows${inProduction ? " in production" : ""}`;
+  const missedAt = (point: Point) => `at ${point.at[name]} it is missed in ${formatProbability(miss(point))}`;
+  if (!allowed) return `no deploy rate tried keeps ${goal}; even ${missedAt(tooMany!)}.`;
+  if (!tooMany) return `every deploy rate tried keeps ${goal}; even ${missedAt(allowed)}.`;
+  return `you can deploy up to ${allowed.at[name]} and keep ${goal}; ${missedAt(tooMany)}.`;
+}
+
+function readRate(text: string): number {
+  const parsed = parseRate(text);
+  return "value" in parsed ? parsed.value : Number.parseFloat(text);
+}

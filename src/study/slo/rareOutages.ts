@@ -1,0 +1,123 @@
+import type { WeightedDurations } from "../../kernel/estimators/durations/weightedDurations.js";
+import { type Estimate, exactly } from "../../kernel/estimators/estimates.js";
+import { meanInterval } from "../../kernel/estimators/means/mean.js";
+import { computeOutageRates, type OutageRate } from "../../readings/mission/outageRates.js";
+import { AcceleratedRun } from "../method/accelerated.js";
+import type { Ask } from "../method/ask.js";
+import { isSolvable } from "../method/signs.js";
+import { EVENTS_FACTOR, type Subject, type WindowCount, type WindowSample } from "./simulateWindows.js";
+import { type SolvedChain, solveSmallChain } from "./solveWindows.js";
+
+/** Computes a probability per window from the rates of outages by length. */
+type Probability = (outages: readonly OutageRate[]) => number;
+
+/** Sampled outages, and the service-seconds in which they were seen. */
+type OutageSample = Pick<WindowSample, "outages" | "replications" | "exposure">;
+
+/** The interval comes from the spread between this many batches of replications. */
+const BATCHES = 8;
+/** An estimate that lies outside the direct count's interval at this level is discarded. */
+const CONSISTENT = 0.999;
+const UNBOUNDED: readonly string[] = ["lognormal", "weibull", "gamma", "hyperexponential"];
+const MAX_STATES = 2000;
+/** Long outages may be a small part of the downtime, so importance sampling goes on beyond the precision requested of that. */
+const PRECISION_FACTOR = 0.2;
+
+/**
+ * Estimates probabilities that are too small to count in simulated windows. Outages are taken to be a Poisson process. Their rates by
+ * length come from the Markov chain where that is exact, and otherwise from importance sampling or from the windows' own outages.
+ */
+export class RareOutages {
+  private chain: SolvedChain | null | undefined;
+  private accelerated: OutageSample | null | undefined;
+
+  constructor(
+    private readonly subject: Subject,
+    private readonly sample: WindowSample,
+    private readonly ask: Ask,
+  ) {}
+
+  /**
+   * Returns null if nothing improves on the direct count. That includes outages on a schedule, which are no Poisson process: their
+   * estimate contradicts the count.
+   * @param limit the length in seconds above which one outage decides the matter.
+   */
+  estimate(probability: Probability, limit: number, counted: WindowCount): Estimate | null {
+    const { subject, ask } = this;
+    const bounds = counted.estimate(CONSISTENT);
+    const direct = counted.estimate(ask.level);
+    const isUsable = (one: Estimate | null): one is Estimate =>
+      one !== null && one.mean! > 0 && one.mean! >= bounds.low && one.mean! <= bounds.high;
+    const solved = isSolvable(subject.model, subject.seed, { ...ask, exact: {} })
+      ? this.solve(probability, limit)
+      : null;
+    if (solved?.mean === 0 || isUsable(solved)) return solved;
+    const width = ({ mean, low, high }: Estimate) => (high - low) / mean!;
+    const samples = [this.accelerate(), this.sample];
+    const [best] = samples
+      .map((sample) => sample && estimateFromSample(sample, probability, limit, direct))
+      .filter(isUsable)
+      .sort((a, b) => width(a) - width(b));
+    if (direct.mean! > 0) return best && width(best) < width(direct) ? best : null;
+    const longest = Math.max(...samples.map((sample) => sample?.outages.max ?? 0));
+    const guess = longest <= limit && this.mayExceed(longest) ? this.solve(probability, limit) : null;
+    // The chain has exponential distributions in place of others, so the interval of the count stays.
+    return isUsable(guess) && guess.mean! > (best?.mean ?? 0) ? { ...direct, mean: guess.mean } : (best ?? null);
+  }
+
+  /** Whether the chain can speak for outages longer than the longest sampled. It cannot if it makes bounded durations unbounded. */
+  private mayExceed(longest: number): boolean {
+    const replaced = this.findChain()?.chain.approximated ?? [];
+    return longest === 0 || replaced.every(({ kind }) => UNBOUNDED.includes(kind));
+  }
+
+  private findChain(): SolvedChain | null {
+    if (this.chain === undefined) this.chain = solveSmallChain(this.subject.model, MAX_STATES);
+    return this.chain;
+  }
+
+  private solve(probability: Probability, limit: number): Estimate | null {
+    const solved = this.findChain();
+    // Any span will do to count the outages that are longer than nothing.
+    const outages = solved && computeOutageRates(solved.chain, solved.pi, limit || 1);
+    return outages && exactly(probability(outages));
+  }
+
+  private accelerate(): OutageSample | null {
+    if (this.accelerated !== undefined) return this.accelerated;
+    const { model, observation, seed } = this.subject;
+    const [precision, maxEvents] = [PRECISION_FACTOR * this.ask.precision, EVENTS_FACTOR * this.ask.maxEvents];
+    const plan = { ...this.ask, replications: "auto", precision, maxEvents } as const;
+    const run = new AcceleratedRun(model, observation, seed).until(plan);
+    this.accelerated =
+      "refused" in run
+        ? null
+        : {
+            outages: run.durations.outage,
+            replications: run.replications,
+            exposure: run.replications * run.observation.horizon * model.services.count,
+          };
+    return this.accelerated;
+  }
+}
+
+/** If no sampled outage exceeds the limit, the sample says nothing about such outages, and the upper bound is that of the direct count. */
+function estimateFromSample(
+  { outages, replications, exposure }: OutageSample,
+  probability: Probability,
+  limit: number,
+  direct: Estimate,
+): Estimate {
+  const mean = probability(listRates(outages, exposure, 0, 1));
+  const batches = Array.from({ length: BATCHES }, (_, batch) => {
+    const size = Math.ceil((replications - batch) / BATCHES);
+    return size > 0 ? [probability(listRates(outages, (exposure * size) / replications, batch, BATCHES))] : [];
+  }).flat();
+  const { low, high, level } = meanInterval(batches, direct.level);
+  const half = (high - low) / 2;
+  const upper = outages.max > limit ? mean + half : Math.max(mean + half, direct.high);
+  return { mean, low: Math.max(0, mean - half), high: Math.min(1, upper), level };
+}
+
+const listRates = (outages: WeightedDurations, exposure: number, batch: number, batches: number): OutageRate[] =>
+  outages.listBatch(batch, batches).map(({ seconds, weight }) => ({ seconds, rate: weight / exposure }));

@@ -1,0 +1,176 @@
+import { causeOf } from "../../figures/figures.js";
+import type { WeightedDurations } from "../../kernel/estimators/durations/weightedDurations.js";
+import type { Estimate } from "../../kernel/estimators/estimates.js";
+import { compensatedSum, squaresAbout } from "../../kernel/estimators/sum.js";
+import { type Model, SERVICE_DOWN } from "../../kernel/model.js";
+import { betaQuantile } from "../../kernel/special/distributions.js";
+import { masterKey } from "../../kernel/streams.js";
+import { Column, type Observation, YEAR } from "../../readings/simulate/observers/observation.js";
+import { handlersOf } from "../../readings/simulate/watch.js";
+import { type WindowLimits, WindowWatch } from "../../readings/simulate/windowWatch.js";
+import { type Ask, isOver } from "../method/ask.js";
+import { paceOfFirst, shorter, TooLong } from "../method/length.js";
+
+/** A model with what is needed to simulate its steady state. */
+export interface Subject {
+  readonly model: Model;
+  readonly observation: Observation;
+  readonly seed: string;
+}
+
+/** How often something happened in the simulated windows. */
+export interface WindowCount {
+  /** The number of independent occurrences that the count is worth. */
+  readonly effective: number;
+  readonly share: number;
+  /** The share of windows with its confidence interval; the mean is never null. */
+  estimate(level: number): Estimate;
+}
+
+/** What a simulation of consecutive windows shows about one service. */
+export interface WindowSample {
+  readonly windows: number;
+  readonly missed: WindowCount;
+  readonly withLongOutage: WindowCount;
+  /** Downtime per window. */
+  readonly downtimes: WeightedDurations;
+  /** Lengths of single outages, with the replications and the service-seconds in which they were seen. */
+  readonly outages: WeightedDurations;
+  readonly replications: number;
+  readonly exposure: number;
+  readonly unavailability: number;
+  /** Downtime by the fault that began it, in proportion. */
+  readonly causes: ReadonlyMap<string, number>;
+}
+
+/** The probabilities are estimated to this share of `--precision`: 2% by default. */
+const PRECISION_FACTOR = 0.4;
+/** The share of `--max-events` to spend, and the multiple of that which may be spent to reach `FEWEST_WINDOWS`. */
+export const EVENTS_FACTOR = 0.5;
+const OVERRUN = 4;
+const FEWEST_WINDOWS = 10_000;
+/** Windows needed for the 95% quantile of the downtime, times the square of `--precision`. */
+const QUANTILE_WINDOWS = 125;
+/** Starting and reading a replication costs about as much as this many events. */
+const START_EVENTS = 40;
+const FIRST_CHECK = 32;
+/** A replication keeps figures for each year of each service. */
+const MAX_SERVICE_YEARS = 100_000;
+
+/**
+ * Simulates windows in the steady state until the counts are precise or the events allowed are used up. These replications are separate
+ * from those of the main result, so asking about an SLO changes none of its numbers.
+ */
+export function simulateWindows(subject: Subject, limits: WindowLimits, ask: Ask): WindowSample {
+  const { model } = subject;
+  const services = model.services.count;
+  const watch = runFirstReplication(subject, limits, ask);
+  const missed: number[] = [];
+  const long: number[] = [];
+  const sums = new Float64Array(watch.row.length);
+  const allowed = ask.maxEvents * EVENTS_FACTOR;
+  const requested = ask.replications === "auto" ? 2 : ask.replications;
+  const count = (counts: readonly number[]) => countWindows(counts, watch.windows, services);
+  const isPrecise = (counts: readonly number[], limit: number) => {
+    if (limit === Number.POSITIVE_INFINITY) return true;
+    const { mean, low, high } = count(counts).estimate(ask.level);
+    return (high - low) / 2 <= PRECISION_FACTOR * ask.precision * mean!;
+  };
+  for (let done = 1, check = FIRST_CHECK; ; done++) {
+    missed.push(watch.missed);
+    long.push(watch.withLongOutage);
+    for (let i = 0; i < sums.length; i++) sums[i]! += watch.row[i]!;
+    const [work, windows] = [sums[Column.EVENTS]! + START_EVENTS * done, done * watch.windows];
+    if (done >= 2 && isOver(ask)) break;
+    if (done >= requested && work >= allowed * (windows < FEWEST_WINDOWS ? OVERRUN : 1)) break;
+    if (done === check) {
+      check = Math.ceil(1.25 * check);
+      const hasEnough = done >= requested && windows * ask.precision * ask.precision >= QUANTILE_WINDOWS;
+      if (hasEnough && isPrecise(missed, limits.budget) && isPrecise(long, limits.longerThan)) break;
+    }
+    watch.replicate(done);
+  }
+  const windows = missed.length * watch.windows;
+  return {
+    windows,
+    missed: count(missed),
+    withLongOutage: count(long),
+    downtimes: watch.downtimes,
+    outages: watch.outages,
+    replications: missed.length,
+    exposure: windows * limits.window * services,
+    unavailability: sums[Column.LEVELS + SERVICE_DOWN]! / (windows * limits.window),
+    causes: sumByOrigin(model, sums),
+  };
+}
+
+/** Runs replication 0 over a whole number of windows, shortened if few replications of the scenario's length would fit. */
+function runFirstReplication({ model, observation, seed }: Subject, limits: WindowLimits, ask: Ask): WindowWatch {
+  const inWindows = (given: Observation): Observation => ({
+    ...given,
+    horizon: Math.max(1, Math.floor(given.horizon / limits.window)) * limits.window,
+  });
+  const longest = (MAX_SERVICE_YEARS / model.services.count) * YEAR;
+  const horizon = Math.min(longest, Math.max(observation.horizon, observation.warmup));
+  let current = inWindows({ ...observation, horizon });
+  const handlers = handlersOf(attributePerService(model), masterKey(seed), current);
+  const allowed = { ...ask, maxEvents: ask.maxEvents * EVENTS_FACTOR, replications: "auto" } as const;
+  for (;;) {
+    const watch = new WindowWatch(handlers, current, limits);
+    try {
+      watch.replicate(0, current.horizon > limits.window ? paceOfFirst(allowed, 1) : undefined);
+      return watch;
+    } catch (problem) {
+      if (!(problem instanceof TooLong)) throw problem;
+      const cut = shorter(current, problem);
+      current = inWindows({ ...cut, horizon: Math.min(cut.horizon, current.horizon / 2) });
+    }
+  }
+}
+
+/** The same model, in which a cause is charged only for the share of the services that are down. */
+function attributePerService(model: Model): Model {
+  if (model.services.count === 1) return model;
+  const levels = new Float64Array(model.levels.length);
+  return {
+    ...model,
+    attribute(world, seconds, sums, from) {
+      model.measure(world, levels);
+      model.attribute(world, seconds * levels[SERVICE_DOWN]!, sums, from);
+    },
+  };
+}
+
+function sumByOrigin({ levels, causes }: Model, sums: Float64Array): Map<string, number> {
+  const origins = new Map<string, number>();
+  for (const [i, name] of causes.entries()) {
+    const cause = causeOf(name);
+    const seconds = sums[Column.LEVELS + levels.length + i]!;
+    if (cause?.partition === "origin") origins.set(cause.name, (origins.get(cause.name) ?? 0) + seconds);
+  }
+  return origins;
+}
+
+/**
+ * Estimates a share of windows from its count in each replication. Windows of one replication are correlated, and so are its services, so
+ * the Clopper-Pearson interval is taken at the effective sample size that the variance between replications implies.
+ */
+function countWindows(counts: readonly number[], windows: number, services: number): WindowCount {
+  const n = counts.length;
+  const size = windows * services;
+  const total = compensatedSum(counts);
+  const share = total / (n * size);
+  const variance = squaresAbout(total / n, counts) / (n - 1) / n / (size * size);
+  const trials = variance > 0 ? Math.min(n * size, (share * (1 - share)) / variance) : n * windows;
+  const effective = share * trials;
+  return {
+    effective,
+    share,
+    estimate: (level) => ({
+      mean: share,
+      low: share === 0 ? 0 : betaQuantile((1 - level) / 2, effective, trials - effective + 1),
+      high: share === 1 ? 1 : betaQuantile((1 + level) / 2, effective + 1, trials - effective),
+      level,
+    }),
+  };
+}
