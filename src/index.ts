@@ -2,7 +2,7 @@
 
 export type { Comparison, Difference } from "./answers/comparison.js";
 export type { DrillResult } from "./answers/drill.js";
-export type { Fit } from "./answers/fit.js";
+export type { AgainstHistory, Fit, HistoryForecast } from "./answers/fit.js";
 export type { Cost, Estimate, Quantiles, Result } from "./answers/result.js";
 export type { Imported, Review } from "./answers/review.js";
 export type { StackResult } from "./answers/stack.js";
@@ -54,7 +54,7 @@ export { type Answer, charts, draw, type Picture } from "./library/charts.js";
 export { type Files, importFiles, reviewFiles } from "./library/files.js";
 export { type Given, ScenarioError } from "./library/given.js";
 /** What a history of outages shows. */
-export { fit } from "./library/history.js";
+export { compareWithHistory, fit } from "./library/history.js";
 export { inWords, type Row, rows, table } from "./library/notebook.js";
 export { PLATFORMS, type Protocol } from "./library/platforms.js";
 export type { Problem } from "./notation/document/problem.js";

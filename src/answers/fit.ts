@@ -96,7 +96,9 @@ export const againstHistory = z
       isBound: z.boolean().describe("The model saw no outage, and its figures are upper bounds."),
       downtimePerYear: number,
       outagesPerYear: number,
-      low: number.describe("95 % of its periods as long as the history have a downtime a year from low to high."),
+      low: number.describe(
+        "95 % of its periods as long as the history have a downtime a year from low to high, allowing for uncertain parameters and drift.",
+      ),
       high: number,
     }),
     had: z.object({ ...tally, outagesPerYear: number, ...judged }),
@@ -104,6 +106,24 @@ export const againstHistory = z
       .array(cause.extend({ downtimePerYear: number, section: text.describe("What brings it into a scenario.") }))
       .describe("Causes in the history that the model does not have."),
     rest: z.object(judged).nullable().describe("The history without them; null where there are none."),
+    forecast: historyForecast.optional().describe("The next year, by the history alone."),
+    production: z
+      .object({ environment: text, downtimePerYear: z.object({ mean: number, low: number, high: number }) })
+      .optional()
+      .describe(
+        "The production forecast for one service, in the hours that count; only where no environment is modeled.",
+      ),
+    updatedEnvironment: z
+      .object({
+        environment: text,
+        outageRate: number.describe("Factor on the rate of the environment's outages."),
+        outageDuration: number.describe("Factor on their durations."),
+        recordWeight: number.describe("The weight of the history against the presets, from 0 to 1."),
+        downtimePerYear: number.describe("Seconds for one service with these factors, the cluster's own included."),
+        scenario: text.describe("YAML lines that put the update into the scenario."),
+      })
+      .optional()
+      .describe("The environment after a Bayesian update by the history; absent with environment: none."),
     notes: texts,
   })
   .describe("The model held against a history of outages; only with --history.");

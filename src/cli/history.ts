@@ -4,9 +4,9 @@ import type { HistoryOptions } from "../imports/outages/options.js";
 import { InputProblems } from "../library/inputProblems.js";
 import type { Source } from "../notation/source/source.js";
 import { DAY } from "../notation/units/period.js";
-import { type ServiceHours, serviceHoursOf } from "../objectives/availability.js";
+import type { ServiceHours } from "../objectives/availability.js";
 import type { Scenario } from "../scenario/scenario.js";
-import { against } from "../study/history/against.js";
+import { addHistory } from "../study/history/against.js";
 import { type Observed, observedIn } from "../study/history/observed.js";
 import { readSource } from "./files.js";
 import { historyOptionsOf } from "./flags/historyFlags.js";
@@ -33,12 +33,8 @@ export function addingHistory(file: string, flags: Readonly<Record<string, unkno
   const sources = [readSource(file)];
   const observed = observedOf(sources, options);
   warnOfFuture(observed);
-  return (result: Result | StackResult, scenario?: Scenario): Result | StackResult => {
-    // Like is held against like: planned work counts where the model's downtime has some.
-    const planned = options.planned === undefined && "planned" in result && (result.planned.mean ?? 0) > 0;
-    const hours = scenario && serviceHoursOf(scenario.objectives);
-    const comparable =
-      planned || hours ? observedOf(sources, { ...options, ...(planned && { planned }) }, hours) : observed;
-    return { ...result, history: against(result, comparable) };
-  };
+  return (result: Result | StackResult, scenario?: Scenario): Result | StackResult =>
+    addHistory(result, scenario, options, (chosen, hours) =>
+      chosen === options && !hours ? observed : observedOf(sources, chosen, hours),
+    );
 }

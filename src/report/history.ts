@@ -119,7 +119,7 @@ export function againstText(history: AgainstHistory, style: Style): string {
     wrapped(title, style.width, 2).map((line) => paintOf(style).bold(line)),
     told(`The model says ${model.isBound ? "at most " : ""}${yearly(model)}; you had ${yearly(had)}.`),
     told(
-      `Over such a period it gives ${roughDuration(model.low)} to ${roughDuration(model.high)} a year, 95 times in 100: ${verdictText(had)}.`,
+      `Its 95% prediction interval for such a period, with uncertain parameters and drift, is ${roughDuration(model.low)} to ${roughDuration(model.high)} a year: ${verdictText(had)}.`,
     ),
     rest && [
       ...told("By their words, some of yours have causes that it leaves out:"),
@@ -127,8 +127,41 @@ export function againstText(history: AgainstHistory, style: Style): string {
       ...told(`Without them you had ${formatDuration(rest.downtimePerYear)} a year: ${verdictText(rest)}.`),
     ],
     listed(notes, style.width),
+    formatOutlook(history, style),
   );
   return `\n${lines.join("\n")}\n`;
+}
+
+/** Puts the record beside what it and the environment forecast, and offers the lines that update the environment. */
+function formatOutlook(
+  { had, forecast, production, updatedEnvironment: update }: AgainstHistory,
+  style: Style,
+): string[] {
+  const formatRange = ({ low, high }: { low: number; high: number }, what: string): string =>
+    `${roughDuration(low)} to ${roughDuration(high)} (${what})`;
+  const rows = [
+    ["", "Downtime/year", "Range"],
+    ["Your record", roughDuration(had.downtimePerYear)],
+  ];
+  if (forecast)
+    rows.push([
+      "Next year, by your record",
+      roughDuration(forecast.downtime.median),
+      formatRange(forecast.downtime, "95% of years"),
+    ]);
+  if (production)
+    rows.push([
+      "Production forecast",
+      roughDuration(production.downtimePerYear.mean),
+      formatRange(production.downtimePerYear, "90% of services"),
+    ]);
+  if (!update) return ["", ...columns(rows)];
+  rows.push(["Updated with your record", roughDuration(update.downtimePerYear)]);
+  const offer =
+    `Your record (weight ${Math.round(100 * update.recordWeight)}%) puts outages of the ${update.environment} environment at ` +
+    `${roughly(update.outageRate)} times the typical rate and ${roughly(update.outageDuration)} times the typical duration. ` +
+    "To use that, set in the scenario:";
+  return ["", ...columns(rows), "", ...wrapped(offer, style.width), ...update.scenario.trimEnd().split("\n")];
 }
 
 function verdictText({ verdict, chance }: NonNullable<AgainstHistory["rest"]>): string {

@@ -27,7 +27,7 @@ it("says what the model leaves out, and whether chance explains the rest", async
   expect(stdout.replace(/\s+/g, " ")).toMatch(
     /says 36.5 min a year.*worse than chance.*deploys 3.25 h a year 3 of 10.*Without them.*chance can explain/,
   );
-  expect((await held(server("2d"))).had.verdict).toBe("better");
+  expect((await held(server("2d").replace("50d", "10d"))).had.verdict).toBe("better");
 });
 
 it("knows every cause as left out of a bare cluster, and none that it has", async () => {

@@ -103,7 +103,7 @@ describe("a Prometheus range query", () => {
   it("joins the series of several files, in any order, overlapping or apart", () => {
     const part = (pattern: string, from: number) => response(series(pattern, {}, MINUTE, START + from * MINUTE));
     const files = { late: part("1011", 20), early: part("11100", 0), middle: part("00011", 3) };
-    for (const history of [files, Object.values(files).join("\n")])
+    for (const history of [files, ...["\n", ""].map((between) => Object.values(files).join(between))])
       expect(fitHistory(history)).toMatchObject({ outages: 2, downtime: 4 * MINUTE, unknown: 12 * MINUTE });
     expect(() => fitHistory({ ...files, list: "date,minutes\n2024-01-01,5" })).toThrow("cannot be combined");
   });

@@ -16,12 +16,15 @@ import { isUpptime, upptimeHistory } from "./upptime.js";
 /** How JSON begins, and a list in YAML. */
 const RECORDS = /^\s*(?:(?:#.*|\/\/.*|---)\n\s*)*(?:\{|\[\s*[{\]]|(?:\w+: *\n\s*)?- \w+: )/;
 
+/** Where one response of Prometheus follows another without a line break, as after `curl … >> file`. */
+const JOINED_RESPONSES = /(?<=\})(?=\{"status":)/g;
+
 /** The history in a file; cells that cannot be read are added to the problems. @throws Unreadable */
 export function readHistory(source: Source, choices: Choices, problems: Problem[]): History {
   const { file, text } = source;
   if (text.trim() === "") throw new Unreadable(source, "is empty");
   if (text.slice(0, 16).includes("\0")) throw new Unreadable(source, "is no text; save a spreadsheet as CSV");
-  const documents = RECORDS.test(text) ? treesOf(source) : undefined;
+  const documents = RECORDS.test(text) ? treesOf({ file, text: text.replaceAll(JOINED_RESPONSES, "\n") }) : undefined;
   if (documents?.length && documents.every(isPrometheus)) return readPrometheus(source, documents);
   const sites = documents?.[0]?.items ?? [];
   if (isUpptime(sites)) return upptimeHistory(file, sites);

@@ -8,6 +8,7 @@ import { defaultsFrom } from "../../notation/presets/defaults.js";
 import type { Catalogue } from "../../notation/presets/presets.js";
 import type { Written } from "../schema.js";
 import { isCluster } from "../stack/stackAsked.js";
+import { type Calibration, calibrateOutage } from "./calibration.js";
 import type { EnvironmentName } from "./environmentSchema.js";
 import { buildEnclosureOutage, buildTypicalOutage, TYPICAL_KINDS, type TypicalKind } from "./outages.js";
 import { listSites, placeInEnvironment, type Surroundings } from "./placement.js";
@@ -26,6 +27,8 @@ export interface Environment {
   readonly simulatedCauses: readonly string[];
   /** The cluster with the environment's sites and partitions if they are not modeled, and without them if they are. No outages are added. */
   readonly otherSpec?: ClusterSpec | undefined;
+  /** The factors by which the scenario adjusts these outages to its own record. They are applied already. */
+  readonly calibration?: Calibration | undefined;
   /** 90% of real services should lie within this factor of a forecast that rests on presets. */
   readonly rangeFactor: number;
   /** The presets behind `otherOutages`. Those of the model are among the scenario's assumptions. */
@@ -65,7 +68,8 @@ export function expandEnvironment(written: Written, subject: Subject, catalogue:
   const isModeled = written.environment !== undefined;
   const [modeled, other] = [defaultsFrom(catalogue), defaultsFrom(catalogue)];
   const defaults = isModeled ? modeled : other;
-  const releases = written.changes ? [buildTypicalOutage("release", written, modeled)] : [];
+  const calibrate = (outage: DisruptionSpec) => calibrateOutage(outage, written.calibration);
+  const releases = written.changes ? [calibrate(buildTypicalOutage("release", written, modeled))] : [];
   if (name === "none") {
     const environment = { ...NO_ENVIRONMENT, modeledOutages: releases };
     return { environment, sections: {}, assumptions: modeled.assumptions };
@@ -74,13 +78,14 @@ export function expandEnvironment(written: Written, subject: Subject, catalogue:
   const outages = [
     ...kinds.map((kind) => buildTypicalOutage(kind, written, defaults)),
     ...enclosures.map((enclosure) => buildEnclosureOutage(enclosure, defaults)),
-  ];
+  ].map(calibrate);
   const environment: Environment = {
     name,
     isModeled,
     modeledOutages: isModeled ? [...releases, ...outages] : releases,
     otherOutages: isModeled ? [] : outages,
     simulatedCauses,
+    calibration: written.calibration,
     rangeFactor: Number(other.nature("environment.rangeFactor")),
     assumptions: other.assumptions,
   };

@@ -3,6 +3,7 @@ import { block, rate, share } from "../../notation/document/fields.js";
 import type { Finding } from "../../notation/document/problem.js";
 import { alsoCalled } from "../../notation/document/synonyms.js";
 import { law } from "../../notation/laws/lawNotation.js";
+import { calibration } from "./calibration.js";
 
 /** Where a cluster can run. With `none`, nothing fails but what the scenario describes. */
 export const ENVIRONMENTS = ["cloud", "datacenter", "server-room", "none"] as const;
@@ -44,6 +45,7 @@ export const environmentFields = {
     .array(z.enum(PRACTICES))
     .optional()
     .describe(`What the team does against the outages of the environment: ${PRACTICES.join(", ")}.`),
+  calibration: calibration.optional(),
 };
 
 export type Changes = z.output<typeof changes>;

@@ -1,14 +1,19 @@
 import type { AgainstHistory } from "../../answers/fit.js";
 import type { Result } from "../../answers/result.js";
 import type { StackResult } from "../../answers/stack.js";
+import type { HistoryOptions } from "../../imports/outages/options.js";
 import type { Estimate } from "../../kernel/estimators/estimates.js";
 import { formatDuration, YEAR } from "../../notation/units/duration.js";
 import { said } from "../../notation/words/said.js";
-import type { ServiceHours } from "../../objectives/availability.js";
+import { type ServiceHours, serviceHoursOf } from "../../objectives/availability.js";
+import type { Scenario } from "../../scenario/scenario.js";
 import type { Cause } from "./causes.js";
+import { drawModelError } from "./drift.js";
+import { updateEnvironment } from "./environmentUpdate.js";
 import type { Observed } from "./observed.js";
 import { byCause, lengthOf, tallyOf, totalOf } from "./outages.js";
 import { downtimesOfPeriods, drawServiceDowntimes } from "./periods.js";
+import { forecastDowntime } from "./prediction.js";
 import { shareOfWeek } from "./serviceClock.js";
 
 /** The share of the model's periods on either side that chance is not held to explain. */
@@ -16,8 +21,48 @@ const RARE = 0.025;
 
 const orBound = ({ mean, high }: Estimate): number => mean ?? (Number.isFinite(high) ? high : 0);
 
-/** Could the model have given this history, and what of the history does it not know of? */
-export function against(result: Result | StackResult, { grounds, tracks, serviceHours }: Observed): AgainstHistory {
+/**
+ * Adds to a result its comparison with a history.
+ * @param observe reads the history with these options, within these service hours.
+ */
+export function addHistory<Answer extends Result | StackResult>(
+  result: Answer,
+  scenario: Scenario | undefined,
+  options: HistoryOptions,
+  observe: (options: HistoryOptions, hours: ServiceHours | undefined) => Observed,
+): Answer & { readonly history: AgainstHistory } {
+  // Like is compared with like: planned work counts where the model's downtime has some.
+  const planned = options.planned === undefined && "planned" in result && (result.planned.mean ?? 0) > 0;
+  const hours = !scenario || scenario.stack ? undefined : serviceHoursOf(scenario.objectives);
+  const observed = observe(planned ? { ...options, planned } : options, hours);
+  return {
+    ...result,
+    history: { ...against(result, observed), ...(scenario && describeOutlook(result, scenario, observed)) },
+  };
+}
+
+/** What to expect from now on: by the record alone, by the environment's presets, and by both. */
+function describeOutlook(
+  result: Result | StackResult,
+  scenario: Scenario,
+  observed: Observed,
+): Pick<AgainstHistory, "forecast" | "production" | "updatedEnvironment"> {
+  const byRecord = { forecast: forecastDowntime(observed, YEAR) };
+  const forecast = "forecast" in result ? result.forecast : undefined;
+  if (!forecast) return byRecord;
+  const share = shareOfWeek(observed.serviceHours);
+  const { mean, low, high } = forecast.perService.downtimePerYear;
+  const downtimePerYear = { mean: share * mean, low: share * low, high: share * high };
+  const updatedEnvironment = updateEnvironment(scenario, forecast, observed);
+  return {
+    ...byRecord,
+    ...(!forecast.isModeled && { production: { environment: forecast.environment, downtimePerYear } }),
+    ...(updatedEnvironment && { updatedEnvironment }),
+  };
+}
+
+/** Could the model have given this history, allowing for drift and uncertain parameters, and which of its causes does the model lack? */
+function against(result: Result | StackResult, { grounds, tracks, serviceHours }: Observed): AgainstHistory {
   const figures = "perService" in result ? result.perService : result;
   const secondsPerYear = YEAR * shareOfWeek(serviceHours);
   const years = totalOf(tracks) / secondsPerYear;
@@ -66,8 +111,12 @@ function predictPeriods(
   const [downtimePerYear, outagesPerYear] = [orBound(figures.downtimePerYear), orBound(figures.outagesPerYear)];
   const [count, mean] = [outagesPerYear * years, downtimePerYear / outagesPerYear];
   if (!hours)
-    return { downtimePerYear, outagesPerYear, periods: downtimesOfPeriods(count, mean, result.outageDuration) };
-  const { periods, shareInHours } = drawServiceDowntimes(count, mean, result.outageDuration, hours);
+    return {
+      downtimePerYear,
+      outagesPerYear,
+      periods: downtimesOfPeriods(count, mean, result.outageDuration, drawModelError),
+    };
+  const { periods, shareInHours } = drawServiceDowntimes(count, mean, result.outageDuration, hours, drawModelError);
   // Where repairs wait for working hours, downtime is not spread evenly over the week: the model's own figure sets the scale.
   const even = downtimePerYear * shareOfWeek(hours);
   const own = "perService" in result ? result.figures.downtimeInHours : undefined;

@@ -14,15 +14,34 @@ const DURATION_DRIFT_SIGMA = 0.55;
 /** The median of a gamma distribution is close to its shape minus a third. */
 const RATE_DRIFT = gamma({ mean: RATE_DRIFT_SHAPE / (RATE_DRIFT_SHAPE - 1 / 3), shape: RATE_DRIFT_SHAPE });
 
+/** Multipliers of an outage rate and of outage durations. */
+export interface Factors {
+  readonly rate: number;
+  readonly duration: number;
+}
+
 /**
  * Draws the factors by which a service's outage rate and outage durations differ from one period to the next. Both have median 1.
  * The rate's factor is gamma distributed, so a quiet period stays likely even after a busy one. The spreads were chosen on public
  * outage records: see docs/history.md.
  */
-export const drawDrift = (stream: Stream): { rate: number; duration: number } => ({
+export const drawDrift = (stream: Stream): Factors => ({
   rate: RATE_DRIFT.sample(stream),
   duration: exp(DURATION_DRIFT_SIGMA * stream.normal()),
 });
+
+/** A model does not say how well its rates and durations are known. They are taken to rest on this many outages. */
+const MODEL_EVIDENCE = 10;
+const RATE_ERROR = gamma({ mean: 1, shape: MODEL_EVIDENCE });
+
+/** Draws the factors by which a real period differs from a model: drift, and the error of the model's own parameters. */
+export function drawModelError(stream: Stream): Factors {
+  const { rate, duration } = drawDrift(stream);
+  return {
+    rate: rate * RATE_ERROR.sample(stream),
+    duration: duration * exp((TYPICAL_SIGMA / Math.sqrt(MODEL_EVIDENCE)) * stream.normal()),
+  };
+}
 
 /** Creates a random stream with a fixed seed: what is derived from a history does not depend on `--seed`. */
 export function createStream(): Stream {

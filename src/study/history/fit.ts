@@ -103,4 +103,4 @@ function lawText({ kind, mean, shape }: Pick<FittedLaw, "kind" | "mean" | "shape
 }
 
 const failuresText = (life: string, repair: string): string =>
-  `node:\n  failures:\n    observed:\n      life: ${life}\n      repair: ${repair}\n# These are in its repair already; leave them out of a cluster.\ndetection: immediate\ntakeover: immediate\n`;
+  `node:\n  failures:\n    observed:\n      life: ${life}\n      repair: ${repair}\n# These are in its repair already; leave them out of a cluster.\ndetection: immediate\ntakeover: immediate\n# The record includes the outages of its environment.\nenvironment: none\n`;

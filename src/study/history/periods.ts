@@ -6,7 +6,7 @@ import type { Stream } from "../../kernel/stream.js";
 import { DAY } from "../../notation/units/period.js";
 import type { ServiceHours } from "../../objectives/availability.js";
 import { servedUntil } from "../work/serviceHours.js";
-import { createStream } from "./drift.js";
+import { createStream, type Factors } from "./drift.js";
 import { shareOfWeek } from "./serviceClock.js";
 
 const PERIODS = 4000;
@@ -19,9 +19,15 @@ const TAIL = 0.01;
 /**
  * The downtime of many periods, sorted, in which so many outages are expected, independent of one another. Their lengths have the mean and
  * the quantiles that a model gave, and are exponential where it gave none.
+ * @param vary draws how each period differs from the model.
  */
-export function downtimesOfPeriods(outages: number, mean: number, lengths: Quantiles | null): Float64Array {
-  return drawPeriods(outages, mean, createSampler(lengths, mean));
+export function downtimesOfPeriods(
+  outages: number,
+  mean: number,
+  lengths: Quantiles | null,
+  vary: Variation = () => ({ rate: 1, duration: 1 }),
+): Float64Array {
+  return drawPeriods(outages, mean, createSampler(lengths, mean), vary);
 }
 
 /**
@@ -33,6 +39,7 @@ export function drawServiceDowntimes(
   mean: number,
   lengths: Quantiles | null,
   hours: ServiceHours,
+  vary: Variation,
 ): { periods: Float64Array; shareInHours: number } {
   const drawLength = createSampler(lengths, mean);
   const draw = (stream: Stream): number => {
@@ -43,24 +50,32 @@ export function drawServiceDowntimes(
   let touching = 0;
   // Less than a microsecond is the rounding of a difference.
   for (let i = 0; i < SHARE_SAMPLES; i++) if (draw(stream) > 1e-6) touching++;
-  return { periods: drawPeriods(outages, mean * shareOfWeek(hours), draw), shareInHours: touching / SHARE_SAMPLES };
+  return {
+    periods: drawPeriods(outages, mean * shareOfWeek(hours), draw, vary),
+    shareInHours: touching / SHARE_SAMPLES,
+  };
 }
 
 const WEEK = 7 * DAY;
 const SHARE_SAMPLES = 100_000;
 
 type Sampler = (stream: Stream) => number;
+type Variation = (stream: Stream) => Factors;
 
 const createSampler = (lengths: Quantiles | null, mean: number): Sampler =>
   lengths ? drawnLike(lengths, mean) : (stream) => mean * stream.exponential();
 
-function drawPeriods(outages: number, mean: number, draw: Sampler): Float64Array {
+function drawPeriods(outages: number, mean: number, draw: Sampler, vary: Variation): Float64Array {
   const stream = createStream();
-  const drawn = Math.min(outages, MOST);
   return Float64Array.from({ length: PERIODS }, () => {
+    const { rate, duration } = vary(stream);
+    const expected = outages * rate;
+    const drawn = Math.min(expected, MOST);
     let total = 0;
     for (let at = stream.exponential(); at < drawn; at += stream.exponential()) total += draw(stream);
-    return outages > MOST ? outages * mean + (total - drawn * mean) * Math.sqrt(outages / drawn) : total;
+    return (
+      duration * (expected > MOST ? expected * mean + (total - drawn * mean) * Math.sqrt(expected / drawn) : total)
+    );
   }).sort();
 }
 

@@ -1,0 +1,61 @@
+import type { AgainstHistory } from "../../answers/fit.js";
+import type { Forecast } from "../../answers/forecast.js";
+import { YEAR } from "../../notation/units/duration.js";
+import { MAX_CALIBRATION } from "../../scenario/environment/calibration.js";
+import type { Scenario } from "../../scenario/scenario.js";
+import { listEnvironmentOutages, sumUnavailability } from "../forecast/environmentOutages.js";
+import type { Observed } from "./observed.js";
+import { totalOf } from "./outages.js";
+import { shareOfWeek } from "./serviceClock.js";
+
+/** The presets count as much as a record of this many outages, both for the rate and for the mean duration. */
+const PRIOR_OUTAGES = 2;
+const ITERATIONS = 200;
+
+/** Rounds a factor to three digits, within the range that a scenario accepts. */
+const round = (factor: number): number =>
+  Number(Math.min(MAX_CALIBRATION, Math.max(1 / MAX_CALIBRATION, factor)).toPrecision(3));
+
+/**
+ * Updates the outages of an environment by a record. The factors on their rate and on their mean duration have conjugate gamma priors
+ * around 1, so the updated downtime is a weighted mean of the presets' and the record's. The record is shared between the environment
+ * and the rest of the model in proportion to their downtime. Undefined where the environment adds no outages.
+ */
+export function updateEnvironment(
+  scenario: Pick<Scenario, "environment">,
+  forecast: Pick<Forecast, "environment" | "isModeled" | "perService">,
+  { tracks, serviceHours }: Pick<Observed, "tracks" | "serviceHours">,
+): AgainstHistory["updatedEnvironment"] {
+  const presets = listEnvironmentOutages(scenario);
+  const current = sumUnavailability(presets);
+  if (current === 0) return undefined;
+  // An earlier calibration is taken out again, or the same record would count twice.
+  const { outageRate = 1, outageDuration = 1 } = scenario.environment.calibration ?? {};
+  const rate = presets.reduce((sum, one) => sum + one.rate, 0) / (1 - current) / outageRate;
+  const duration = current / (1 - current) / (rate * outageRate * outageDuration);
+  const rest = Math.max(0, (1 - forecast.perService.availability.mean - current) / (1 - current));
+
+  const outages = tracks.flatMap((track) => track.outages);
+  const downtime = totalOf(outages);
+  const expected = rate * (totalOf(tracks) - downtime);
+  let factors = { outageRate: 1, outageDuration: 1 };
+  const findLoad = (): number => rate * duration * factors.outageRate * factors.outageDuration;
+  for (let i = 0; i < ITERATIONS; i++) {
+    const share = findLoad() / (findLoad() + rest);
+    const count = PRIOR_OUTAGES + share * outages.length;
+    factors = {
+      outageRate: count / (PRIOR_OUTAGES + expected),
+      outageDuration: (PRIOR_OUTAGES + (share * downtime) / duration) / count,
+    };
+  }
+  factors = { outageRate: round(factors.outageRate), outageDuration: round(factors.outageDuration) };
+  const secondsPerYear = YEAR * shareOfWeek(serviceHours);
+  const calibration = `calibration: {outageRate: ${factors.outageRate}, outageDuration: ${factors.outageDuration}}\n`;
+  return {
+    environment: forecast.environment,
+    ...factors,
+    recordWeight: expected / (PRIOR_OUTAGES + expected),
+    downtimePerYear: (secondsPerYear * (findLoad() + rest)) / (1 + findLoad()),
+    scenario: (forecast.isModeled ? "" : `environment: ${forecast.environment}\n`) + calibration,
+  };
+}
