@@ -3,10 +3,11 @@ import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
 import { expectRunToAgree, findAdvice } from "./advice.js";
+import { expectOneWriter, expectSafeguards, listCandidates } from "./safeDesign.js";
 
 const folder = new URL("../../scenarios/decisions/", import.meta.url);
 
-describe("a run of the scenario that a plan writes has the plan's downtime and cost", () => {
+describe("a shipped decision is as expected and safe to build, and a run of its scenario has the plan's downtime and cost", () => {
   it.each(readdirSync(folder))("%s", (name) => {
     const text = readFileSync(new URL(name, folder), "utf8");
     const expected: { figure: string; equals?: string }[] = parse(text).expect;
@@ -14,5 +15,15 @@ describe("a run of the scenario that a plan writes has the plan's downtime and c
     const architecture = expected.find(({ figure }) => figure === "recommendation.candidate.architecture")?.equals;
     expect(advice?.architecture).toBe(architecture);
     if (advice) expectRunToAgree(advice);
+
+    // Whichever candidate wins has its safeguards, also where environment: none waives them by default.
+    const { candidates } = listCandidates(text, { "needs.safeguards.required": "true" });
+    const stateful = candidates.filter(({ scenario }) => scenario.state === "stateful");
+    for (const candidate of stateful) expectSafeguards(candidate);
+    const chosen = stateful.find(
+      ({ architecture, nodes }) => architecture === advice?.architecture && nodes === advice.nodes,
+    );
+    const isAsRecommended = advice?.safeguards?.required === true;
+    if (chosen) expectOneWriter(isAsRecommended ? { ...chosen, out: parse(advice.out) } : chosen);
   });
 });

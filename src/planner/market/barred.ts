@@ -1,6 +1,8 @@
 import type { Architecture } from "../../architectures/architecture.js";
 import { doesOneJob, launches, spansSites, type Traits } from "../../cluster/traits.js";
+import { requiresSafeguard } from "../../scenario/prices/safeguardsSchema.js";
 import type { Asked } from "../question.js";
+import { findRequiredSafeguards } from "../safeguards/policy.js";
 import { mostSites } from "../ways/mostSites.js";
 import { MOST_PLACES, placesOf } from "../ways/places.js";
 import { platformsFor, writesEverywhere } from "../ways/platforms.js";
@@ -24,6 +26,8 @@ export function barredBy(asked: Asked, architecture: Architecture): string | und
     return "it shares a spare among several services, and there is one";
   const isNamed = only === name || allowed?.includes(name);
   if (doesOneJob(architecture) && !isNamed) return "it does one job and serves nobody";
+  if (architecture.majorityDecides && !isNamed && isLimitedToPair(asked))
+    return "a majority needs three members that hold the data, and fewer nodes are allowed";
   if (architecture.placesPods && !base.spec.pods && !isNamed) return "nothing is said of pods that share nodes (pods:)";
   if (platformsFor(asked, architecture)?.length === 0) return `it does not run on ${platforms.join(" or ")}`;
   if (cloud === false && launches(architecture)) return "it launches servers when it needs them, which takes a cloud";
@@ -48,6 +52,14 @@ export function tornBy(asked: Asked, architecture: Architecture): string | undef
   const isSaid = base.assumptions.every(({ what }) => what !== "state");
   const keeps = isSaid ? "the service keeps data" : "nobody says that the service keeps no data (--state stateless)";
   return `${keeps}, and every node would have to write it: name it under constraints.architectures if it can`;
+}
+
+/** Whether a plan that requires fencing or a witness may use no more than two nodes for a service. */
+function isLimitedToPair(asked: Asked): boolean {
+  const { needs, question, services } = asked;
+  const maxNodes = (needs.constraints?.maxNodes ?? Number.POSITIVE_INFINITY) / services;
+  const isPair = Math.min(maxNodes, Number(question.overrides?.nodes ?? maxNodes)) < 3;
+  return isPair && requiresSafeguard(findRequiredSafeguards(asked), "fencing");
 }
 
 const NO_STANDBY = "a training job runs on all its nodes at once: there is nothing that a standby could take over";

@@ -1,8 +1,10 @@
 import type { Architecture } from "../../architectures/architecture.js";
+import { nodesIn, type WrittenDomain } from "../../cluster/site/sitesSection.js";
 import { doesOneJob, spansSites } from "../../cluster/traits.js";
 import { type Platform, platformNamed } from "../../platforms/registry.js";
 import { requiresSafeguard, type Safeguard } from "../../scenario/prices/safeguardsSchema.js";
 import { block, type Document } from "../document.js";
+import { restoreSeconds } from "../implied.js";
 import type { Asked } from "../question.js";
 import { planPresets } from "../settings/setting.js";
 import type { Draft } from "./draft.js";
@@ -57,16 +59,26 @@ function addStorage({ asked, architecture, nodes, document }: Draft): Document {
   if ((hasOwnCopies && nodes > 1) || doesOneJob(architecture)) return {};
   if (spansSites(architecture)) return addSiteReplica(asked, architecture, document);
   if (architecture.standbysFollow && document.volume === undefined) return { replication: { mode: "sync" } };
-  const { backup } = asked.base.spec;
-  const isRented = (block(document.prices).like ?? document.prices) === "cloud";
+  const sites = document.sites as readonly WrittenDomain[] | undefined;
+  // A server that is rebuilt at another site gets new disks there, while `storage:` would stay where it is.
+  if (sites && architecture.strategy === "dr") return {};
+  const isRented = (block(document.prices).like ?? document.prices ?? asked.base.prices.name) === "cloud";
+  const seconds = restoreSeconds(asked.needs);
   const restore = block(document.backup).restore ?? planPresets(asked).nature("backup.restore");
-  const isRestoreTimed = asked.needs.data?.size !== undefined && asked.needs.data.restoreRate !== undefined;
+  const domain = sites && findEnclosingDomain(sites, nodes);
   return {
     storage: {
       kind: nodes === 1 && !isRented ? "raid" : "ceph",
-      restore: isRestoreTimed ? `${backup.restore.mean}s` : restore,
+      restore: seconds === undefined ? restore : `${seconds}s`,
+      ...(domain !== undefined && { in: domain }),
     },
   };
+}
+
+/** Returns the name of the innermost failure domain that holds all nodes, if there is one. */
+function findEnclosingDomain(sites: readonly WrittenDomain[], nodes: number): string | undefined {
+  const domain = sites.find((site) => nodesIn(site) === nodes);
+  return domain && (findEnclosingDomain(domain.inside ?? [], nodes) ?? domain.name);
 }
 
 /** A replica that the plan designs is running, so promoting it is quicker than the default failover, which mounts and starts a service. */

@@ -66,11 +66,12 @@ const STORAGE_NAMES: Readonly<Record<StorageSpec["kind"], string>> = {
   glusterfs: "replicated storage",
 };
 
-function describeStorage({ spec, platform, architecture }: Scenario): string[] | null {
+function describeStorage({ spec, platform, architecture }: Scenario, { recoveryPoint }: Design): string[] | null {
   const { design } = designsFor(architecture);
   const { storage, replication, nodes } = spec;
   if (storage) return [STORAGE_NAMES[storage.kind]];
   if (replication) return [replication.stall ? "a synchronous replica" : "an asynchronous replica"];
+  if (recoveryPoint === "backup") return ["disks that are lost with the server"];
   if (doesOneJob(design)) return ["storage for checkpoints"];
   const hasOwnCopies = design.majorityDecides || (platform && platformNamed(platform.name).writtenEverywhere);
   return hasOwnCopies && nodes > 1 ? ["a replica on each node"] : null;

@@ -1,0 +1,73 @@
+import { expect } from "vitest";
+import { simulate } from "../../src/index.js";
+import { formatProblem } from "../../src/notation/document/problem.js";
+import type { Document } from "../../src/planner/document.js";
+import { type Candidate, candidatesFor, type Unfit } from "../../src/planner/market/candidates.js";
+import { scenarioOf } from "../../src/planner/purchase/scenarioOf.js";
+import { readQuestion } from "../../src/planner/question.js";
+import type { Overrides } from "../../src/scenario/overrides.js";
+import { infrastructureLines } from "../../src/study/cost.js";
+import { catalogue } from "../scenario/catalogue.js";
+
+/** A candidate, with the scenario that `--out` would write for it. */
+export interface Listed extends Candidate {
+  readonly out: Document;
+}
+
+/** Lists the candidates of a question without evaluating any. */
+export function listCandidates(text: string, overrides: Overrides = {}): { candidates: Listed[]; unfit: Unfit[] } {
+  const asked = readQuestion({ text, fileName: "x.yaml", catalogue, overrides });
+  if ("problems" in asked) throw new Error(asked.problems.map(formatProblem).join("\n"));
+  const { candidates, unfit } = candidatesFor(asked);
+  return { candidates: candidates.map((one) => ({ ...one, out: scenarioOf(asked, one) })), unfit };
+}
+
+/** Asserts that a stateful candidate has all three safeguards in its scenario, and pays for them. */
+export function expectSafeguards({ id, scenario, design, safeguards, out }: Listed): void {
+  const paid = infrastructureLines(scenario, design).map(({ what }) => what.replace(/^.* × /, ""));
+  expect(safeguards.waived, id).toEqual([]);
+  expect(out.backup, id).toHaveProperty("success");
+  expect(paid, id).toEqual(expect.arrayContaining(["dataStorage", "backupStorage"]));
+  if (scenario.spec.quorum?.witness) expect(paid, id).toContain("witness");
+  if (scenario.spec.fencing && scenario.architecture !== "quorum") expect(paid, id).toContain("fencing");
+  if (design.recoveryPoint === "shared" && !scenario.platform) expect(out, id).toHaveProperty("storage");
+}
+
+/** Designs whose nodes do not decide among themselves, so that a scenario cannot give them a `network:`. */
+const WITHOUT_NETWORK = ["orchestrated", "training", "pilot-light", "warm-standby", "hot-standby"];
+/** Warnings that say that a safeguard is missing. */
+const UNSAFE = ["no-copy", "pair-partition-not-modelled", "two-nodes-alone", "platform-does-not-fence"];
+const SHORT_RUN = { method: "crude", maxEvents: 4000, mttfEvents: 100 } as const;
+
+/** Simulates a scenario with frequent partitions and failures of a link. Returns the split brains per year and the warnings. */
+export function runWithPartitions(out: Document): { splitBrains: number; warnings: string[] } {
+  const nodes = Number(out.nodes);
+  const hasNetwork = nodes > 1 && !WITHOUT_NETWORK.includes(String(out.architecture));
+  const network = {
+    racks: [
+      { name: "a", nodes: 1 },
+      { name: "b", nodes: nodes - 1 },
+    ],
+    link: { life: "20d" },
+    partitions: [{ kind: "one", life: "20d" }, ...(nodes > 2 ? [{ kind: "majority", life: "20d" }] : [])],
+  };
+  const scenario = { ...out, environment: "none", objectives: undefined, ...(hasNetwork && { network }) };
+  const { splitBrain, warnings } = simulate(JSON.stringify(scenario), {}, SHORT_RUN);
+  return { splitBrains: splitBrain.incidentsPerYear.mean ?? 0, warnings: warnings.map(({ code }) => code) };
+}
+
+const checked = new Set<string>();
+
+/** Asserts that network faults give a design no two writers, and that no warning names a missing safeguard. */
+export function expectOneWriter({ id, out }: Listed): void {
+  const { architecture, nodes, quorum, fencing, platform, takeover, detection } = out;
+  const failover = JSON.stringify([architecture, nodes, quorum, fencing, platform, takeover, detection]);
+  if (checked.has(failover)) return;
+  checked.add(failover);
+  const { splitBrains, warnings } = runWithPartitions(out);
+  expect(splitBrains, id).toBe(0);
+  expect(
+    warnings.filter((code) => UNSAFE.includes(code)),
+    id,
+  ).toEqual([]);
+}

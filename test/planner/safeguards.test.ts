@@ -1,0 +1,166 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, it } from "vitest";
+import { parse } from "yaml";
+import { solve } from "../../src/index.js";
+import { planReport } from "../../src/planner/planReport.js";
+import { briefPlan, planText } from "../../src/planner/planText.js";
+import { purchasesText } from "../../src/planner/purchase/purchasesText.js";
+import { hasim, somewhere } from "../cli/hasim.js";
+import { planOf } from "./ask.js";
+import { expectOneWriter, expectSafeguards, type Listed, listCandidates, runWithPartitions } from "./safeDesign.js";
+
+const style = { colour: false, width: 200 };
+/** Own failure data, so that no environment is assumed. */
+const FAILURES = "node: {failures: {hardware: {life: 1y}}}\n";
+
+/** A question about some architectures, with more scenario keys and more needs. */
+const question = (architectures: string, scenario = "", needs = "", constraints = "maxNodes: 3"): string =>
+  `${FAILURES}${scenario}\nneeds: {${needs ? `${needs}, ` : ""}constraints: {architectures: [${architectures}], repairContracts: [four-hour], ${constraints}}}`;
+
+const findPair = (scenario = "", needs = ""): Listed =>
+  listCandidates(question("active-passive", scenario, needs, "maxNodes: 2")).candidates[0]!;
+
+describe("every stateful candidate is safe", () => {
+  it.each([
+    ["by default", question("single, backup-and-restore, active-passive, quorum")],
+    ["with an instant failover", question("active-passive", "detection: immediate\ntakeover: immediate")],
+    ["without a place for a witness", question("active-passive, quorum", "", "sites: {third: false}")],
+    ["with shared spares", question("n+1, n+m", "", "services: [{count: 3}]", "maxNodes: 5")],
+    ["across zones", question("active-passive, hot-standby", "", "objectives: {rto: {zone: 1h}}")],
+    ["on a SAN", question("active-passive", "storage: {kind: san}")],
+    ["with a quorum that is ignored", question("active-passive", "quorum: none")],
+    ["with a primary that stops slowly", question("active-passive", "quorum: {witness: node, stop: 5min}")],
+    [
+      "with a network",
+      question("active-passive, quorum", "network: {racks: [{name: l, nodes: 1}, {name: r, nodes: 1}]}"),
+    ],
+  ])("%s", (_, text) => {
+    const { candidates } = listCandidates(text);
+    expect(candidates.length).toBeGreaterThan(0);
+    for (const candidate of candidates) {
+      expectSafeguards(candidate);
+      expectOneWriter(candidate);
+    }
+  });
+
+  // One platform that fences, one without votes, and one that needs other settings.
+  it.each(["pacemaker", "keepalived", "kubernetes"])("on %s", { tags: "deep" }, (platform) => {
+    const [pair] = listCandidates(
+      question("active-passive", "", "", `maxNodes: 2, platforms: [${platform}]`),
+    ).candidates;
+    expectSafeguards(pair!);
+    expectOneWriter(pair!);
+  });
+
+  it("while a pair without its safeguards has two writers in the same test", () => {
+    expect(runWithPartitions(findPair("", "safeguards: {waive: [fencing]}").out).splitBrains).toBeGreaterThan(1);
+  });
+});
+
+describe("safeguards", () => {
+  it("add their list prices to the cost", () => {
+    const [witness, terabyte, backup] = [180, 80, 280];
+    const bare = findPair("environment: none");
+    expect(findPair().infrastructure - bare.infrastructure).toBeCloseTo(witness + 2 * terabyte + backup, 6);
+  });
+
+  it("keep what the user wrote, and are not added twice", () => {
+    const { out, safeguards } = findPair(
+      "fencing: {action: 3s}\nstorage: {kind: nas}\nbackup: {every: 6h, success: 100%}",
+    );
+    expect(out).toMatchObject({
+      fencing: { action: "3s" },
+      storage: { kind: "nas" },
+      backup: { every: "6h", success: "100%" },
+    });
+    expect(Object.keys(out).filter((key) => ["quorum", "replication", "takeover"].includes(key))).toEqual([]);
+    expect(safeguards.included.map(({ added }) => added)).toEqual([false, false, false]);
+  });
+
+  it("put the storage into the failure domain of the nodes", () => {
+    const sites = "nodes: 1\nsites: [{name: house, nodes: 1, destroys: true}]";
+    expect(listCandidates(question("single", sites)).candidates[0]!.out.storage).toHaveProperty("in", "house");
+  });
+
+  it("are not added to a stateless service", () => {
+    const { out, safeguards } = findPair("state: stateless");
+    expect(safeguards).toEqual({ required: false, included: [], waived: [] });
+    expect(Object.keys(out).filter((key) => ["quorum", "replication", "backup", "needs"].includes(key))).toEqual([]);
+  });
+
+  it("are waived by environment: none, unless they are required", () => {
+    expect(findPair("environment: none").safeguards.waived.map(({ name }) => name)).toEqual([
+      "fencing",
+      "storage",
+      "backup",
+    ]);
+    expectSafeguards(findPair("environment: none", "safeguards: {required: true}"));
+  });
+
+  it("are listed as changes to an existing cluster", () => {
+    const { options } = planOf(question("single", "", "today: {architecture: single}"));
+    expect(options.find(({ is }) => is.includes("today"))!.changes).toEqual([
+      "make sure it has RAID storage and a daily backup",
+    ]);
+  });
+});
+
+describe("a waived safeguard", () => {
+  it("is left out, and its risk is named in every output", () => {
+    const result = planOf(question("active-passive", "", "", "maxNodes: 2"), {
+      "needs.safeguards.waive": "[witness, backup]",
+    });
+    const { scenario, safeguards, purchases } = result.recommendation!;
+    expect(Object.keys(scenario).filter((key) => ["quorum", "replication", "backup"].includes(key))).toEqual([
+      "replication",
+    ]);
+    expect(purchases.filter(({ what }) => ["witness", "backupStorage"].includes(what))).toEqual([]);
+    expect(safeguards!.waived.map(({ name }) => name)).toEqual(["fencing", "backup"]);
+    const outputs = [briefPlan, planText, purchasesText].map((format) => format(result, style));
+    for (const text of [...outputs, JSON.stringify(planReport(result))]) {
+      expect(text).toContain("Includes: a synchronous replica");
+      for (const { risk } of safeguards!.waived) expect(text).toContain(risk);
+    }
+  });
+
+  it("is the way out where a constraint rules out a witness", () => {
+    const { recommendation, obstacle, unfit } = planOf(question("quorum", "", "sites: {third: false}", "maxNodes: 2"));
+    expect(recommendation).toBeNull();
+    expect(unfit.find(({ architecture }) => architecture === "quorum")!.why).toContain("no place for a witness");
+    expect(obstacle!.waiver).toMatchObject({ safeguard: "fencing", to: "quorum/2/four-hour" });
+  });
+
+  it("must be one that exists", async () => {
+    const { code, stderr } = await hasim(["plan", "--waive", "bakup"]);
+    expect(code).toBe(2);
+    expect(stderr).toMatch(/--waive.*backup/s);
+  });
+});
+
+it("a restore that can fail is repeated, which lengthens the outage by that share of a restore", () => {
+  const hoursDown = (success: string): number => {
+    const backup = `{declare: immediate, provision: immediate, restore: {exponential: 10h}, success: ${success}}`;
+    const text = `architecture: backup-and-restore\nenvironment: none\ndetection: immediate\n${FAILURES}backup: ${backup}`;
+    const down = solve(text).perService.unavailability.mean!;
+    return (8766 * down) / (1 - down);
+  };
+  expect(hoursDown("80%") - hoursDown("100%")).toBeCloseTo(0.2 * 10, 4);
+});
+
+it("plan --rto 60s --rpo 0s recommends a pair with a witness, a synchronous replica and a backup", {
+  tags: "deep",
+}, async () => {
+  const folder = somewhere();
+  const words = ["plan", "--rto", "60s", "--rpo", "0s", "--repair-contracts", "next-business-day", "--max-nodes", "2"];
+  const { code, stdout } = await hasim([...words, "--out", "advice.yaml"], {}, folder);
+  expect(code).toBe(0);
+  expect(stdout).toContain("Includes: a witness, self-fencing, a synchronous replica, a daily backup");
+  expect(parse(readFileSync(join(folder, "advice.yaml"), "utf8"))).toMatchObject({
+    architecture: "active-passive",
+    quorum: { witness: { kind: "cloud" }, stop: "immediate" },
+    replication: { mode: "sync" },
+    backup: { every: "24h" },
+  });
+  expect((await hasim(["check", "advice.yaml"], {}, folder)).code).toBe(0);
+});
