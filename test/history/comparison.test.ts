@@ -36,6 +36,13 @@ describe("a model beside a history", () => {
     expect([alone.production, alone.updatedEnvironment]).toEqual([undefined, undefined]);
   });
 
+  it("does not count the causes of a modeled environment as left out", () => {
+    const rows = ["deploy", "power", "network", "certificate"].map((cause, i) => `2024-0${i + 1}-01,5,${cause}`);
+    const record = ["date,minutes,cause", ...rows].join("\n");
+    const { history } = compareWithHistory(`${SERVER}environment: cloud`, record, {}, { replications: 20 });
+    expect(history.leftOut.map(({ cause }) => cause)).toEqual(["certificates"]);
+  });
+
   it("prints them, with the lines that the library gives", async () => {
     const [text, { since, until }] = writeRecord(1, 10, HOUR);
     const words = ["solve", "s.yaml", "--history", "h.csv", "--since", since, "--until", until];
@@ -72,6 +79,12 @@ describe("the environment updated by a record", () => {
       expect(again.history.updatedEnvironment!.scenario).toBe(update.scenario);
     },
   );
+
+  it("keeps the downtime of countless short outages, at a rate that can be simulated", () => {
+    const { outageRate, downtimePerYear } = compare(SERVER, 1, 1000, 36).history.updatedEnvironment!;
+    expect(outageRate).toBe(100);
+    expect(downtimePerYear / (10 * HOUR)).toBeCloseTo(1, 0);
+  });
 
   it("gives its downtime in a simulation too", () => {
     const update = compare(SERVER, 2, 15, 2 * HOUR).history.updatedEnvironment!;

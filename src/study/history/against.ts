@@ -34,10 +34,14 @@ export function addHistory<Answer extends Result | StackResult>(
   // Like is compared with like: planned work counts where the model's downtime has some.
   const planned = options.planned === undefined && "planned" in result && (result.planned.mean ?? 0) > 0;
   const hours = !scenario || scenario.stack ? undefined : serviceHoursOf(scenario.objectives);
+  const environment = scenario?.environment.modeledOutages.map(({ origin }) => origin) ?? [];
   const observed = observe(planned ? { ...options, planned } : options, hours);
   return {
     ...result,
-    history: { ...against(result, observed), ...(scenario && describeOutlook(result, scenario, observed)) },
+    history: {
+      ...against(result, observed, environment),
+      ...(scenario && describeOutlook(result, scenario, observed)),
+    },
   };
 }
 
@@ -62,7 +66,11 @@ function describeOutlook(
 }
 
 /** Could the model have given this history, allowing for drift and uncertain parameters, and which of its causes does the model lack? */
-function against(result: Result | StackResult, { grounds, tracks, serviceHours }: Observed): AgainstHistory {
+function against(
+  result: Result | StackResult,
+  { grounds, tracks, serviceHours }: Observed,
+  environment: readonly string[],
+): AgainstHistory {
   const figures = "perService" in result ? result.perService : result;
   const secondsPerYear = YEAR * shareOfWeek(serviceHours);
   const years = totalOf(tracks) / secondsPerYear;
@@ -70,7 +78,10 @@ function against(result: Result | StackResult, { grounds, tracks, serviceHours }
   const quantile = (share: number) => Math.min(secondsPerYear, periods[Math.floor(share * periods.length)]! / years);
   const judged = (downtime: number) => ({ downtimePerYear: downtime / years, ...placeAmong(periods, downtime) });
   const outages = tracks.flatMap((track) => track.outages);
-  const leftOut = byCause(outages).filter(({ cause }) => lacks(result, cause));
+  const leftOut = byCause(outages).filter(
+    ({ cause }) =>
+      lacks(result, cause) && !environment.some((origin) => (cause.inEnvironment ?? cause.words).test(origin)),
+  );
   const rest = outages.filter((one) => !leftOut.some(({ cause }) => cause === one.cause));
   const median = result.outageDuration?.p50.mean ?? Number.POSITIVE_INFINITY;
   return {

@@ -8,6 +8,8 @@ export interface Cause {
   readonly missing: string;
   /** One of several kinds in its section, each of which is an origin of downtime. */
   readonly isKind?: boolean;
+  /** The outages of an environment that stand for it. Default: those whose name matches `words`. */
+  readonly inEnvironment?: RegExp;
 }
 
 const disruption = (kind: string) => ({
@@ -40,6 +42,7 @@ export const CAUSES: readonly Cause[] = [
     words: /\b(power(?! suppl)|cooling|overheating|data ?cent(er|re))\b/i,
     section: "sites:",
     missing: "loss of the site",
+    inEnvironment: /^(region|zone|facility|room|power)$/,
   },
   {
     name: "network",

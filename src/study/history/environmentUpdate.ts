@@ -10,6 +10,8 @@ import { shareOfWeek } from "./serviceClock.js";
 
 /** The presets count as much as a record of this many outages, both for the rate and for the mean duration. */
 const PRIOR_OUTAGES = 2;
+/** A record of ratios has an "outage" in every step. Beyond this factor the same downtime is spread over fewer, longer outages. */
+const MAX_RATE_FACTOR = 100;
 const ITERATIONS = 200;
 
 /** Rounds a factor to three digits, within the range that a scenario accepts. */
@@ -48,7 +50,11 @@ export function updateEnvironment(
       outageDuration: (PRIOR_OUTAGES + (share * downtime) / duration) / count,
     };
   }
-  factors = { outageRate: round(factors.outageRate), outageDuration: round(factors.outageDuration) };
+  const rateFactor = round(Math.min(MAX_RATE_FACTOR, factors.outageRate));
+  factors = {
+    outageRate: rateFactor,
+    outageDuration: round((factors.outageRate * factors.outageDuration) / rateFactor),
+  };
   const secondsPerYear = YEAR * shareOfWeek(serviceHours);
   const calibration = `calibration: {outageRate: ${factors.outageRate}, outageDuration: ${factors.outageDuration}}\n`;
   return {

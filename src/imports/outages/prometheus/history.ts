@@ -21,7 +21,7 @@ export function readPrometheus(source: Source, documents: readonly Tree[]): Hist
   // Two or three scattered samples say little about the step.
   const steps = series.map(({ times }, i) => (times.length > 3 ? ownSteps[i]! : shortest));
   const hasValue = (test: (value: number) => boolean): boolean => series.some(({ values }) => values.some(test));
-  const metrics = listLabels(series.flatMap(({ labels }) => labels.get("__name__") ?? []));
+  const metrics = listLabels(series.flatMap(({ labels }) => labels.get("__name__") || []));
   const interval = listLabels(steps.toSorted((a, b) => a - b).map(formatDuration));
   const details = said(metrics, `${series.length} series`, interval && `a sample every ${interval}`);
   return {
