@@ -44,7 +44,8 @@ function describeGroup(name: string, group: readonly Point[]): string {
   const missedAt = (point: Point) => `at ${point.at[name]} it is missed in ${formatProbability(miss(point))}`;
   if (!allowed) return `no deploy rate tried keeps ${goal}; even ${missedAt(tooMany!)}.`;
   if (!tooMany) return `every deploy rate tried keeps ${goal}; even ${missedAt(allowed)}.`;
-  return `you can deploy up to ${allowed.at[name]} and keep ${goal}; ${missedAt(tooMany)}.`;
+  const caution = miss(allowed).high > ALLOWED_MISSES ? " (borderline)" : "";
+  return `you can deploy up to ${allowed.at[name]}${caution} and keep ${goal}; ${missedAt(tooMany)}.`;
 }
 
 function readRate(text: string): number {

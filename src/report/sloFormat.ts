@@ -12,10 +12,10 @@ const TINY = 1e-6;
 
 /** Formats a probability with two digits of its distance from 0 or 1. What was never seen is given by its upper bound. */
 export function formatProbability({ mean, low, high }: Estimate): string {
-  const round = (share: number) => Number((100 * share).toPrecision(2));
+  const round = (share: number) => (100 * share).toPrecision(2);
   if (high === 0) return "0%";
-  if (!mean) return `<${round(Math.max(high, TINY))}%`;
-  if (mean < TINY) return `<${round(TINY)}%`;
+  if (!mean) return `<${Number(round(Math.max(high, TINY)))}%`;
+  if (mean < TINY) return `<${Number(round(TINY))}%`;
   if (mean <= 0.99) return `${round(mean)}%`;
   if (mean < 0.999) return `${(100 * mean).toFixed(1)}%`;
   return low >= 0.999 ? ">99.9%" : ">99%";

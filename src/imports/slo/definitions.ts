@@ -121,7 +121,7 @@ function readOpenSlo(document: Tree, all: readonly Tree[]): SloDefinition[] {
     const isOther = isUpperLimit && !names.some((one) => AVAILABILITY.test(one ?? ""));
     return {
       format: "OpenSLO",
-      name: objectives.length > 1 ? (own ?? String(i + 1)) : name,
+      name: objectives.length > 1 ? (own ?? `${name}#${i + 1}`) : name,
       scope: objectives.length > 1 ? name : spec.get("service").text,
       at: objective.at,
       measures: measuresLatency(indicator, ...names) ? "latency" : isOther ? "threshold" : counted,

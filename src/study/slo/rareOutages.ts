@@ -5,7 +5,7 @@ import { computeOutageRates, type OutageRate } from "../../readings/mission/outa
 import { AcceleratedRun } from "../method/accelerated.js";
 import type { Ask } from "../method/ask.js";
 import { isSolvable } from "../method/signs.js";
-import { EVENTS_FACTOR, type Subject, type WindowCount, type WindowSample } from "./simulateWindows.js";
+import type { Subject, WindowCount, WindowSample } from "./simulateWindows.js";
 import { type SolvedChain, solveSmallChain } from "./solveWindows.js";
 
 /** Computes a probability per window from the rates of outages by length. */
@@ -22,6 +22,8 @@ const UNBOUNDED: readonly string[] = ["lognormal", "weibull", "gamma", "hyperexp
 const MAX_STATES = 2000;
 /** Long outages may be a small part of the downtime, so importance sampling goes on beyond the precision requested of that. */
 const PRECISION_FACTOR = 0.2;
+/** The share of `--max-events` that it may spend. Each of its events costs several ordinary ones. */
+const EVENTS_FACTOR = 0.08;
 
 /**
  * Estimates probabilities that are too small to count in simulated windows. Outages are taken to be a Poisson process. Their rates by

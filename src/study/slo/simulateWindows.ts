@@ -46,7 +46,7 @@ export interface WindowSample {
 /** The probabilities are estimated to this share of `--precision`: 2% by default. */
 const PRECISION_FACTOR = 0.4;
 /** The share of `--max-events` to spend, and the multiple of that which may be spent to reach `FEWEST_WINDOWS`. */
-export const EVENTS_FACTOR = 0.5;
+const EVENTS_FACTOR = 0.5;
 const OVERRUN = 4;
 const FEWEST_WINDOWS = 10_000;
 /** Windows needed for the 95% quantile of the downtime, times the square of `--precision`. */
