@@ -1,6 +1,6 @@
 # What surrounds a cluster. The outages themselves are the presets of disruptions.yaml and sites.yaml; docs/validation.md scores their sum.
 environment:
-  rangeFactor: {value: 12, grade: measured, source: "22 services (status pages, probes, own indicators): the logarithm of their downtime has a standard deviation of 1.5, and exp(1.645 × 1.5) is about 12"}
+  rangeFactor: {value: 15, grade: measured, source: "36 services (status pages, probes, own indicators): the logarithm of their downtime has a standard deviation of 1.5 to 1.8, some of it chance in short records; exp(1.645 × 1.65) is about 15"}
 changes:
   deploys: {value: 20/month, grade: assumed, source: "one on each working day"}
   failureRate: {value: 0.55%, low: 0.1%, high: 2.5%, grade: assumed, source: "disruption.release.every at 20 deploys a month; counts only deploys that take the service down"}

@@ -88,6 +88,7 @@ export const stackSchema = z
     notModelled: same.notModelled,
     notes: same.notes,
     assumptions: z.array(same.assumptions.element.extend({ services: texts })),
+    forecast: same.forecast,
     history: same.history,
   })
   .describe(

@@ -1,8 +1,8 @@
 import { lossKinds } from "../cluster/disruption/dataLoss.js";
-import { classNumber } from "../cluster/disruption/disruptionClass.js";
+import { classNumber, type DisruptionClass } from "../cluster/disruption/disruptionClass.js";
 import { serviceLevel, serviceOutages } from "../cluster/stack/stackModel.js";
 import { Mark } from "../cluster/vocabulary.js";
-import { type Estimate, exactly, UNKNOWN } from "../kernel/estimators/estimates.js";
+import { type Estimate, exactly, plus, UNKNOWN } from "../kernel/estimators/estimates.js";
 import { DOWN, type Model, SERVICE_DOWN } from "../kernel/model.js";
 import { said } from "../notation/words/said.js";
 import { type Chain, levelVector, riseRates, worthOf } from "../readings/enumerate/chain.js";
@@ -13,6 +13,7 @@ import { mission } from "../readings/mission/mission.js";
 import { YEAR } from "../readings/simulate/observers/observation.js";
 import { selectTestRate } from "./compliance.js";
 import { causeOf, type Figures, NONE_FOLLOWED } from "./figures.js";
+import { type IndependentOutage, putInSeries } from "./inSeries.js";
 import { insightOf } from "./insight.js";
 import { type Likened, likeTheLaws } from "./likeTheLaws.js";
 import { foundBy } from "./list.js";
@@ -25,6 +26,8 @@ export interface ExactOptions extends EnumerateOptions {
   readonly insight?: boolean;
   /** True: exponential laws stand in for all others, where many models are solved only to be told apart. */
   readonly onlyMeans?: boolean;
+  /** Outages that the model leaves out and that are added in closed form. */
+  readonly inSeries?: readonly IndependentOutage[];
 }
 
 /** The share of time down in any phase but the planned one, added up: what little is left beside much planned work keeps its digits. */
@@ -41,7 +44,11 @@ export function exactFigures(model: Model, horizon: number, options: ExactOption
   // What begins anew is followed last, as it takes long.
   const isLate = options.goOn?.() === false;
   const forgotten = isLate ? Number.POSITIVE_INFINITY : agesForgotten(chain);
-  const found = foundBy(chainOf(model, likened, horizon, forgotten));
+  const { inSeries = [] } = options;
+  const found = foundBy(putInSeries(chainOf(model, likened, horizon, forgotten), inSeries));
+  const isWhole = inSeries.length === 0;
+  const addedRate = (of: DisruptionClass) =>
+    inSeries.reduce((sum, { disruptionClass, rate }) => sum + (disruptionClass === of ? rate * YEAR : 0), 0);
   return {
     ...found,
     ...NONE_FOLLOWED,
@@ -51,20 +58,25 @@ export function exactFigures(model: Model, horizon: number, options: ExactOption
     simulatedYears: 0,
     cut: false,
     effectiveSampleSize: null,
-    solved: {
-      up: 1 - found.unavailability.mean!,
-      outages: rises(chain, pi, DOWN),
-      mean: (worth) => longRunMean(pi, worthOf(chain, worth)),
-    },
+    ...(isWhole && {
+      solved: {
+        up: 1 - found.unavailability.mean!,
+        outages: rises(chain, pi, DOWN),
+        mean: (worth) => longRunMean(pi, worthOf(chain, worth)),
+      },
+    }),
     incidents: (of) =>
-      selectTestRate(classNumber(of), (kind) =>
-        exactly((longRunMean(pi, markRates(chain, Mark.DISRUPTED + kind)) / model.services.count) * YEAR),
+      plus(
+        selectTestRate(classNumber(of), (kind) =>
+          exactly((longRunMean(pi, markRates(chain, Mark.DISRUPTED + kind)) / model.services.count) * YEAR),
+        ),
+        addedRate(of),
       ),
     dataLosses(cause, of) {
       const rates = lossKinds(cause, of).map((kind) => longRunMean(pi, markRates(chain, Mark.DATA_LOST + kind)));
       return exactly(rates.reduce((sum, rate) => sum + rate) * YEAR);
     },
-    ...(options.insight === false || isLate
+    ...(options.insight === false || isLate || !isWhole
       ? {}
       : {
           insight: insightOf(model, chain, pi),
@@ -76,9 +88,10 @@ export function exactFigures(model: Model, horizon: number, options: ExactOption
       chain.approximated.length > 0 && offNote(off),
       options.phases?.fail !== undefined &&
         "phases of a life are merged by node, so with several spares of different age it is approximate which is taken",
-      !isLate && (horizon < forgotten || (found.mttf === null && forgotten > 0)) && AGES,
+      !isLate && (horizon < forgotten || (isWhole && found.mttf === null && forgotten > 0)) && AGES,
       !(found.mission || horizon < forgotten) && TOO_LARGE,
       isLate && LATE,
+      !isWhole && IN_SERIES,
     ),
     warnings: [],
   };
@@ -152,6 +165,8 @@ const AGES =
   "from new (mission, first outage): not told, as lives that go by their age were replaced by some that forget it; simulate (hasim run)";
 const LATE =
   "the time was over before a mission, the first outage, single years and what moves the downtime were found (allow more --max-time)";
+const IN_SERIES =
+  "the outages of the environment are added in closed form; single years and the time to the first outage need a simulation (hasim run)";
 const TOO_LARGE = "mission figures: the chain is too large for nine digits, or hardly mixes; simulate instead";
 
 /** From a beginning with everything new to the first outage, or the first rise of another level. */

@@ -90,6 +90,8 @@ export interface External {
   /** Share of time, in [0, 1). */
   readonly unavailability: number;
   readonly outage: Law;
+  /** True if it stands for the outages of the environment, and not for a service of the scenario. */
+  readonly isEnvironment?: boolean;
 }
 
 /** One fault that strikes the leading or serving node of one platform, many times over, while other members may be away. */

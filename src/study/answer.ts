@@ -5,7 +5,7 @@ import { DISRUPTION_CLASSES } from "../cluster/disruption/disruptionClass.js";
 import { promotes } from "../cluster/replication/replicationSection.js";
 import { acceleratedFigures } from "../figures/accelerated.js";
 import { credits } from "../figures/charges.js";
-import { exactFigures } from "../figures/exact.js";
+import { type ExactOptions, exactFigures } from "../figures/exact.js";
 import { besideSample, type Figures } from "../figures/figures.js";
 import { toldOf } from "../figures/list.js";
 import { replacedLaws } from "../figures/replaced.js";
@@ -26,6 +26,8 @@ import type { Observation } from "../readings/simulate/observers/observation.js"
 import type { Scenario } from "../scenario/scenario.js";
 import { costOf, restoresBackup } from "./cost.js";
 import { forecastCluster } from "./forecast/clusterForecast.js";
+import { listModeledOutages } from "./forecast/environmentOutages.js";
+import { judgesClusterAlone, removeEnvironment, removeOutages } from "./forecast/withoutEnvironment.js";
 import { warnOfComplianceByYears } from "./inputWarnings.js";
 import { rpoOf } from "./lostData.js";
 import { AcceleratedRun } from "./method/accelerated.js";
@@ -102,14 +104,14 @@ export function answerBy(choice: Choice, scenario: Scenario, design: Design, ask
   const how = { asked: ask.method, why, fellBack: false };
   if (sampling === null) {
     const goOn = ask.method === "exact" ? ask.goOn : undefined;
-    const figures = exactFigures(model, scenario.horizon, { ...ask.exact, goOn });
+    const figures = solve(scenario, design, { ...ask.exact, goOn });
     const notes = [...figures.notes, ...unsolved(scenario, figures)];
     return resultOf(
       scenario,
       design,
       { ...figures, notes, work: solvedWork(accountsOf(scenario, design), figures) },
       how,
-      ask.level,
+      ask,
     );
   }
   const less = choice.method === "exact" ? withShare(ask) : ask;
@@ -126,7 +128,7 @@ export function answerBy(choice: Choice, scenario: Scenario, design: Design, ask
     ...acceleratedFigures(model, sample, scenario.horizon, ask.level),
     ...beside(scenario, design, ask),
   };
-  return resultOf(scenario, design, completed(choice, figures, scenario, design, ask), how, ask.level);
+  return resultOf(scenario, design, completed(choice, figures, scenario, design, ask), how, ask);
 }
 
 /**
@@ -144,15 +146,25 @@ function beside(scenario: Scenario, design: Design, ask: Ask): Pick<Figures, "wo
   };
 }
 
+/** Solves the Markov chain of a design. The outages of its environment are independent of it, and are added in closed form. */
+function solve(scenario: Scenario, { model }: Design, options: ExactOptions = {}): Figures {
+  if (scenario.environment.modeledOutages.length === 0) return exactFigures(model, scenario.horizon, options);
+  const cluster = designNamed(scenario.architecture, removeOutages(scenario.spec));
+  return exactFigures(cluster.model, scenario.horizon, { ...options, inSeries: listModeledOutages(scenario) });
+}
+
 /** What no chain of this size tells. */
-function unsolved({ downtimeCost, slaCredit }: Scenario, { yearlyDowntime }: Figures): string[] {
+function unsolved({ downtimeCost, slaCredit, environment }: Scenario, { yearlyDowntime }: Figures): string[] {
   const costs = [
     ...(downtimeCost?.later ? ["what long ones cost"] : []),
     ...(slaCredit ? ["what customers are paid back"] : []),
   ];
   const dearer = costs.length > 0 ? `, and so does ${costs.join(" and ")}` : "";
   const years = "single years: the chain is too large to be solved for them; simulate instead";
-  return [`durations of single outages need a simulation${dearer}`, ...(yearlyDowntime ? [] : [years])];
+  return [
+    `durations of single outages need a simulation${dearer}`,
+    ...(yearlyDowntime || environment.modeledOutages.length > 0 ? [] : [years]),
+  ];
 }
 
 const UNSEEN = "no outage was met; the exact reading (solve) has figures, with exponential laws in the place of others";
@@ -181,13 +193,13 @@ export function answerFrom(choice: Choice, sample: Sample, scenario: Scenario, d
   const figures = { ...seen, notes: [...seen.notes, ...lengthNotes(sample, observationOf(scenario), ask)] };
   const cut = lengthOf(sample.observation, observationOf(scenario));
   const how = { asked: ask.method, why: choice.why, fellBack: false, ...cut };
-  return resultOf(scenario, design, completed(choice, figures, scenario, design, ask), how, ask.level);
+  return resultOf(scenario, design, completed(choice, figures, scenario, design, ask), how, ask);
 }
 
 /** Where the chain is to be solved, its figures stand before the sampled ones. */
-function completed(choice: Choice, sampled: Figures, scenario: Scenario, { model }: Design, ask: Ask): Figures {
+function completed(choice: Choice, sampled: Figures, scenario: Scenario, design: Design, ask: Ask): Figures {
   if (choice.method !== "exact") return sampled;
-  const exact = exactFigures(model, scenario.horizon, ask.exact);
+  const exact = solve(scenario, design, ask.exact);
   const how = sampled.method === "accelerated" ? ", rare failures drawn more often and weighted" : "";
   return { ...besideSample(exact, sampled), notes: [...exact.notes, `single outages are simulated${how}`] };
 }
@@ -223,29 +235,14 @@ export function observationOf(scenario: Scenario): Observation {
   };
 }
 
-function resultOf(
-  scenario: Scenario,
-  design: Design,
-  figures: Figures,
-  choice: Result["choice"],
-  level: number,
-): Result {
+function resultOf(scenario: Scenario, design: Design, figures: Figures, choice: Result["choice"], ask: Ask): Result {
+  const { level } = ask;
   const { splitBrain, figures: _, ...told } = toldOf(figures);
   const { outageDuration } = told;
   const hours = serviceHoursOf(scenario.objectives);
   const inHours = hours && !goesByHours(scenario) ? atAnyHour(hours, told.perService.unavailability) : {};
   const own = { ...figures.figures, ...figures.work, ...inHours };
-  const rto = rtoResult(
-    scenario,
-    {
-      ...figures,
-      isApproximate: replacedLaws(figures.notes) > 0,
-      collectEvidence: (time) => collectRecoveryEvidence(design.model, time),
-      computeRerouting: (time) => computeRerouting(design.model, time, scenario.objectives),
-    },
-    classesIn(design.model),
-  );
-  const rpo = rpoOf(scenario, design, figures);
+  const { rto, rpo } = judgeRecovery(scenario, design, figures, ask);
   const objectives = heldIn({ ...figures, figures: own, rto, rpo }, scenario);
   const forecast = forecastCluster(scenario, figures, { objectives, rto }, observationOf);
   return {
@@ -288,6 +285,25 @@ function resultOf(
     cost: costOf(scenario, design, figures, level),
     ...(forecast && { forecast }),
   };
+}
+
+/** Judges the RTO and the RPO: on these figures, or on those of the cluster alone if the objectives do not cover the environment. */
+function judgeRecovery(scenario: Scenario, design: Design, figures: Figures, ask: Ask): Pick<Result, "rto" | "rpo"> {
+  if (judgesClusterAlone(scenario)) {
+    const alone = removeEnvironment(scenario);
+    return answer(alone, designNamed(alone.architecture, alone.spec), { ...ask, progress: undefined });
+  }
+  const rto = rtoResult(
+    scenario,
+    {
+      ...figures,
+      isApproximate: replacedLaws(figures.notes) > 0,
+      collectEvidence: (time) => collectRecoveryEvidence(design.model, time),
+      computeRerouting: (time) => computeRerouting(design.model, time, scenario.objectives),
+    },
+    classesIn(design.model),
+  );
+  return { rto, rpo: rpoOf(scenario, design, figures) };
 }
 
 function warnOfSlowRerouting({ objectives }: Scenario, { model }: Design): Result["warnings"] {

@@ -24,6 +24,6 @@ export interface DisruptionSpec {
   readonly mending: Phase;
   /** The data is spoilt in every replica: what was written since the last clean copy is gone. */
   readonly losesData: boolean;
-  /** The outages of an environment happen one at a time, so that they multiply the states of a Markov chain by few. */
+  /** True if `environment:` or `changes:` added it. The solver keeps these out of the chain and adds them in closed form. */
   readonly isOfEnvironment?: boolean | undefined;
 }

@@ -10,7 +10,7 @@ const ABSENT = 0;
 const UNSEEN = 1;
 const FOUND = 2;
 
-/** What stops the whole service at once: it strikes, somebody notices, and it is mended. Each comes independently, also during another, except those of the environment. */
+/** What stops the whole service at once: it strikes, somebody notices, and it is mended. Each comes by itself, also during another. */
 export const disruptions: ClusterPart = {
   name: "disruptions",
   origins: (plant) => halting(plant).map(({ origin: name, disruption }) => ({ name, disruption })),
@@ -39,12 +39,6 @@ export const disruptions: ClusterPart = {
           const { stops = 0 } = specs[one]!;
           return stops > 0 && reachesAll(one, [stops, 1 - stops]) === 0;
         };
-        const isCrowdedOut = (one: number) => {
-          if (!specs[one]!.isOfEnvironment) return false;
-          for (let other = 0; other < specs.length; other++)
-            if (state[other] !== ABSENT && specs[other]!.isOfEnvironment) return true;
-          return false;
-        };
         const arm = (one: number) => strikes.start(one, specs[one]!.every);
         return {
           hears: {
@@ -54,7 +48,7 @@ export const disruptions: ClusterPart = {
           },
           ends: {
             disruptionStrikes(one) {
-              if (isCrowdedOut(one) || isStopped(one)) return arm(one);
+              if (isStopped(one)) return arm(one);
               state[one] = UNSEEN;
               if (specs[one]!.losesData) loseData(bench, 0, "corruption", origins[one]!);
               if (phases[one] === PLANNED) bench.mark(Mark.PLANNED, 0);

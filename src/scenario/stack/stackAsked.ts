@@ -36,7 +36,8 @@ export function scenarioOfService(written: Written, name: string, service: Writt
   const shared = [...COMMON, ...ASKED].filter((key) => !(key === "node" && cluster.nodeClasses));
   const common = Object.fromEntries(shared.flatMap((key) => (key in written ? [[key, written[key]]] : [])));
   // The environment surrounds the stack once, not each of its services.
-  return { title: name, environment: "none", ...common, ...sites, ...cluster };
+  const isRented = written.environment === "cloud" && (cluster.repairContract ?? written.repairContract) === undefined;
+  return { title: name, environment: "none", ...(isRented && { prices: "cloud" }), ...common, ...sites, ...cluster };
 }
 
 /** As many nodes as a service has in all places; where it names only these, it says how many itself. */

@@ -9,9 +9,9 @@ import type { Observation } from "../../readings/simulate/observers/observation.
 import type { Scenario } from "../../scenario/scenario.js";
 import { DEFAULT_ASK } from "../method/ask.js";
 import { replicate } from "../method/replications.js";
-import { onPlatform } from "../onPlatform.js";
 import type { Judged } from "./atRisk.js";
 import { type Cause, forecastProduction } from "./forecast.js";
+import { replaceSpec } from "./withoutEnvironment.js";
 
 /** Forecasts the downtime of a cluster in production from the figures of its model. Null without an environment. */
 export function forecastCluster(
@@ -22,28 +22,37 @@ export function forecastCluster(
 ): Forecast | null {
   const { name, isModeled, modeledOutages, simulatedCauses } = scenario.environment;
   if (name === "none") return null;
-  const ofEnvironment = [...modeledOutages.map(({ origin }) => origin), ...(isModeled ? simulatedCauses : [])];
-  const own = listCauses(figures).filter(({ cause }) => !ofEnvironment.includes(cause));
+  const shared = modeledOutages.map(({ origin }) => origin);
+  const causes = listCauses(figures, shared);
+  const own = causes.filter(({ cause }) => !(isModeled && simulatedCauses.includes(cause)));
   const fromPresets = own.filter(({ cause }) => hasPresetRate(scenario, cause));
   return forecastProduction(scenario, {
     ...judged,
     incidents: figures.incidents,
     unavailability: figures.unavailability,
     serviceUnavailability: figures.perService.unavailability,
-    clusterUnavailability: ofEnvironment.length > 0 ? sumCauses(own) : undefined,
-    presetShare: own.length > 0 ? sumCauses(fromPresets) / sumCauses(own) : 1,
-    simulatedCauses: (isModeled ? listCauses(figures) : simulateAdditions(scenario, observe)).filter(({ cause }) =>
+    clusterUnavailability: isModeled || shared.length > 0 ? sumCauses(own) : undefined,
+    presetShare: sumCauses(own) > 0 ? sumCauses(fromPresets) / sumCauses(own) : 1,
+    simulatedCauses: (isModeled ? causes : simulateAdditions(scenario, observe)).filter(({ cause }) =>
       simulatedCauses.includes(cause),
     ),
   });
 }
 
-function listCauses({ downtimeByOrigin }: Pick<Figures, "downtimeByOrigin">): Cause[] {
-  const causes = Object.entries(downtimeByOrigin).map(([cause, { mean }]) => ({
+/**
+ * Lists the causes of one service's downtime, without those in `shared`, which take down all services at once. The figures divide the
+ * downtime of the whole cluster, so the other causes are scaled to what is left of a service's.
+ */
+function listCauses({ downtimeByOrigin, perService }: Figures, shared: readonly string[] = []): Cause[] {
+  const all = Object.entries(downtimeByOrigin).map(([cause, { mean }]) => ({
     cause,
     unavailability: (mean ?? 0) / YEAR,
   }));
-  return causes.filter(({ unavailability }) => unavailability > 0);
+  const causes = all.filter(({ cause, unavailability }) => unavailability > 0 && !shared.includes(cause));
+  const ofWhole = sumCauses(causes);
+  const ofService = Math.max(0, (perService.unavailability.mean ?? 0) - (sumCauses(all) - ofWhole));
+  const scale = perService.services > 1 ? ofService / ofWhole : 1;
+  return causes.map(({ cause, unavailability }) => ({ cause, unavailability: unavailability * scale }));
 }
 
 const sumCauses = (causes: readonly Cause[]): number =>
@@ -59,8 +68,7 @@ const SHORT_RUN = { years: 100, replications: 20, maxEvents: 10_000 } as const;
 function simulateAdditions(scenario: Scenario, observe: (scenario: Scenario) => Observation): Cause[] {
   const { otherSpec } = scenario.environment;
   if (otherSpec === undefined) return [];
-  const platform = scenario.platform && { ...scenario.platform, notes: undefined };
-  const { spec } = onPlatform({ ...scenario, platform, spec: otherSpec });
+  const { spec } = replaceSpec(scenario, otherSpec);
   const quiet = { ...scenario, spec: stopNodeFailures(spec), horizon: SHORT_RUN.years * YEAR, warmup: 0 };
   const { model } = designNamed(scenario.architecture, quiet.spec);
   const { replications, maxEvents } = SHORT_RUN;

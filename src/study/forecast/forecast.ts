@@ -3,7 +3,7 @@ import type { Estimate } from "../../kernel/estimators/estimates.js";
 import { YEAR } from "../../notation/units/duration.js";
 import type { Scenario } from "../../scenario/scenario.js";
 import { type Judged, listTargetsAtRisk } from "./atRisk.js";
-import { listEnvironmentOutages, sumUnavailability } from "./environmentOutages.js";
+import { listEnvironmentOutages, listModeledOutages, sumUnavailability } from "./environmentOutages.js";
 
 /** What the model says of a cluster or a stack. */
 export interface Modeled extends Judged {
@@ -32,7 +32,7 @@ export function forecastProduction(scenario: Scenario, modeled: Modeled): Foreca
   if (name === "none") return null;
   const outages = listEnvironmentOutages(scenario);
   const independent = sumUnavailability(outages);
-  const included = sumUnavailability(outages.filter((outage) => outage.isModeled));
+  const included = sumUnavailability(listModeledOutages(scenario));
   const simulated = modeled.simulatedCauses.reduce((sum, { unavailability }) => sum + unavailability, 0);
   /** Takes out what the model has of the environment. */
   const isolate = (down: number) => Math.max(0, (down - included) / (1 - included) - (isModeled ? simulated : 0));

@@ -6,6 +6,7 @@ import { madeOnce } from "../../kernel/remembered.js";
 import type { Catalogue } from "../../notation/presets/presets.js";
 import type { Service } from "../../platforms/description/service.js";
 import type { FaultKind } from "../../platforms/protocol.js";
+import { NO_ENVIRONMENT } from "../../scenario/environment/environment.js";
 import { readScenario } from "../../scenario/readScenario.js";
 import type { Scenario } from "../../scenario/scenario.js";
 import { answer, designOf } from "../answer.js";
@@ -42,7 +43,7 @@ export function gaugeWith(catalogue: Catalogue, services: number): Gauge {
   };
   const answered = (ask: Ask) =>
     once((scenario) => {
-      const question = designOf(scenario);
+      const question = designOf({ ...scenario, environment: NO_ENVIRONMENT });
       return "complaints" in question ? undefined : answer(question.scenario, question.design, ask);
     });
   // Split-brains are counted as they come: what an accelerated run draws more often is what leads to downtime.

@@ -10,6 +10,9 @@ import { type Evidence, warnOfFewObservations } from "../../objectives/evidence.
 import { collectRecoveryEvidence } from "../../objectives/recoveryInputs.js";
 import { heldIn } from "../../objectives/registry.js";
 import { rtoResult } from "../../objectives/rtoResult.js";
+import { NO_ENVIRONMENT } from "../../scenario/environment/environment.js";
+import { forecastStack } from "../forecast/stackForecast.js";
+import { judgesClusterAlone } from "../forecast/withoutEnvironment.js";
 import { warnOfComplianceByYears } from "../inputWarnings.js";
 import type { Ask } from "../method/ask.js";
 import { outageCosts } from "../outageCost.js";
@@ -33,11 +36,13 @@ export function answerStack(question: StackQuestion, ask: Ask): StackResult {
   const figures = wholeOf(question, grounds, ask);
   const { unavailability, yearly } = figures;
   const isApproximate = alone.some((one) => replacedLaws(one?.result?.notes ?? []) > 0);
-  const rto = rtoResult(
-    scenario,
-    { ...figures, isApproximate, collectEvidence: (time) => collectStackEvidence(question, time) },
-    figures.violations ? DISRUPTION_CLASSES : [],
-  );
+  const rto = judgesClusterAlone(scenario)
+    ? answerStack(removeFromStack(question), { ...ask, progress: undefined }).rto
+    : rtoResult(
+        scenario,
+        { ...figures, isApproximate, collectEvidence: (time) => collectStackEvidence(question, time) },
+        figures.violations ? DISRUPTION_CLASSES : [],
+      );
   const single = singlePointsOf(question, together);
   const services = Object.fromEntries(
     stack.members.map(({ name }, s) => [name, serviceOf(question, s, alone[s]!, { together, figures })]),
@@ -45,6 +50,9 @@ export function answerStack(question: StackQuestion, ask: Ask): StackResult {
   const told = ofStack(toldOf(figures));
   const { outage, credits } = outageCosts(scenario, unavailability, figures);
   const isOwn = (service: number) => stack.members[service]?.own?.kind === "cluster";
+  const objectives = heldIn({ ...figures, rto, rpo: null, inputs: stack.members }, scenario);
+  const assumptions = assumptionsOf(question);
+  const forecast = forecastStack(scenario, figures, { objectives, rto }, assumptions);
   return {
     formatVersion: "1.0",
     scenario: scenario.title,
@@ -58,7 +66,7 @@ export function answerStack(question: StackQuestion, ask: Ask): StackResult {
     meanOutage: meanOutage(told.downtimePerYear, told.outagesPerYear),
     yearlyDowntime: yearly && simulatedYear(yearly, ask.level),
     rto,
-    objectives: heldIn({ ...figures, rto, rpo: null, inputs: stack.members }, scenario),
+    objectives,
     ceiling: stack.members.some(({ own }) => own?.kind === "external")
       ? 1 - together.shareWithout(together.whole.down, isOwn)
       : null,
@@ -79,7 +87,18 @@ export function answerStack(question: StackQuestion, ask: Ask): StackResult {
     ],
     notModelled: notModelledOf(question, alone),
     notes: [...notesOf(question, alone, single.untold), ...figures.notes],
-    assumptions: assumptionsOf(question),
+    assumptions,
+    ...(forecast && { forecast }),
+  };
+}
+
+/** The stack as it was written, without the service that stands for its environment. */
+function removeFromStack({ scenario, clusters }: StackQuestion): StackQuestion {
+  const stack = scenario.stack!;
+  return {
+    scenario: { ...scenario, environment: NO_ENVIRONMENT },
+    stack,
+    clusters: clusters.slice(0, stack.members.length),
   };
 }
 

@@ -5,6 +5,7 @@ import { REPLACED, replacedLaws } from "../../figures/replaced.js";
 import { formatDuration } from "../../notation/units/duration.js";
 import { formatShare } from "../../notation/units/share.js";
 import { counted, said } from "../../notation/words/said.js";
+import type { Member, Scenario } from "../../scenario/scenario.js";
 import { assumptionsOf as assumptionsOfCluster } from "../answer.js";
 import { listInputWarnings } from "../inputWarnings.js";
 import { IN_VAIN } from "../warnings.js";
@@ -16,9 +17,11 @@ import type { Grounds } from "./whole.js";
 export const nodesOf = ({ clusters }: StackQuestion): number =>
   clusters.reduce((sum, cluster) => sum + (cluster?.scenario.spec.nodes ?? 0), 0);
 
+const isEnvironment = ({ own }: Member): boolean => own?.kind === "external" && own.isEnvironment === true;
+
 /** What was understood of the whole, in words. */
 export function understood(question: StackQuestion): string {
-  const { members } = question.stack;
+  const members = question.stack.members.filter((member) => !isEnvironment(member));
   const ofKind = (kind: string) => members.filter(({ own }) => own?.kind === kind).length;
   const [clusters, external] = [ofKind("cluster"), ofKind("external")];
   const nodes = nodesOf(question);
@@ -33,6 +36,7 @@ export function understood(question: StackQuestion): string {
 export function understoodOf({ stack, clusters }: StackQuestion, service: number): string {
   const { own } = stack.members[service]!;
   if (!own) return "what it depends on";
+  if (isEnvironment(stack.members[service]!)) return "outages of all services at once";
   if (own.kind === "external") return `run by others, ${formatShare(1 - own.unavailability)}`;
   const { scenario, design } = clusters[service]!;
   return `${scenario.architecture}: ${design.understood}${scenario.platform ? `, on ${scenario.platform.name}` : ""}`;
@@ -102,15 +106,18 @@ export function warningsOf(
   const { scenario, stack } = question;
   const { availability } = scenario.objectives;
   const left = together.shareWithout(together.whole.down, (s) => stack.members[s]?.own?.kind === "cluster");
-  const external = stack.members.filter(({ own }) => own?.kind === "external").map(({ name }) => name);
+  const external = stack.members
+    .filter((member) => member.own?.kind === "external" && !isEnvironment(member))
+    .map(({ name }) => name);
   // What is said for all services is heard if one of them goes by it.
   const isInVain = alone.every((one) => !one?.result || one.result.warnings.some(({ code }) => code === IN_VAIN));
   const isOutOfReach = availability !== undefined && left > 1 - availability;
+  const cause = stack.members.some(isEnvironment) ? "the environment, with what others run," : "what others run";
   return said(
     listInputWarnings(scenario),
     isOutOfReach && {
       code: "out-of-reach",
-      text: `${formatShare(availability)} is out of reach by replicas of your own: what others run leaves ${formatShare(1 - left)}`,
+      text: `${formatShare(availability)} is out of reach by replicas of your own: ${cause} leaves ${formatShare(1 - left)}`,
     },
     external.length > 0 && {
       code: "sla-as-availability",
@@ -142,8 +149,14 @@ export function notesOf(
   );
 }
 
+/** Of the assumptions of a stack's scenario, those of its environment. The others are defaults of a cluster, which a stack does not use. */
+const listEnvironmentAssumptions = ({ assumptions, environment }: Scenario): Scenario["assumptions"] =>
+  environment.modeledOutages.length === 0
+    ? []
+    : assumptions.filter(({ preset }) => /^(disruption|site|changes|rollout|practice)\./.test(preset));
+
 /** Each default once, with the services that use it. */
-export function assumptionsOf({ stack, clusters }: StackQuestion): StackResult["assumptions"] {
+export function assumptionsOf({ scenario, stack, clusters }: StackQuestion): StackResult["assumptions"] {
   const used = new Map<string, Assumption & { services: string[] }>();
   const add = (one: Assumption, service: string) => {
     const key = `${one.what} ${one.value}`;
@@ -156,5 +169,6 @@ export function assumptionsOf({ stack, clusters }: StackQuestion): StackResult["
     for (const one of assumptionsOfCluster(cluster.scenario, cluster.design)) add(one, stack.members[s]!.name);
   }
   for (const one of stack.assumptions) add(one, one.what.split(".")[0]!);
+  for (const one of listEnvironmentAssumptions(scenario)) add(one, stack.members.at(-1)!.name);
   return [...used.values()];
 }

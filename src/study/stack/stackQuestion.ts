@@ -7,6 +7,7 @@ import { type StackModel, stackModel } from "../../cluster/stack/stackModel.js";
 import { withRecipe } from "../../kernel/tasks/recipes.js";
 import type { Scenario, StackSpec } from "../../scenario/scenario.js";
 import { designOf, type Question } from "../answer.js";
+import { addEnvironment } from "../forecast/stackForecast.js";
 
 /** A scenario of a stack, and of each cluster in it the scenario and the design. */
 export interface StackQuestion {
@@ -17,7 +18,8 @@ export interface StackQuestion {
 }
 
 /** The stack of a scenario with the designs it names; or what does not fit them, each with its place. */
-export function stackQuestionOf(scenario: Scenario, stack: StackSpec): StackQuestion | { complaints: Complaint[] } {
+export function stackQuestionOf(scenario: Scenario, written: StackSpec): StackQuestion | { complaints: Complaint[] } {
+  const stack = addEnvironment(scenario, written);
   const fitted = stack.members.map(({ own }) => (own?.kind === "cluster" ? designOf(own.scenario) : null));
   const complaints = fitted.flatMap((one, member) => {
     if (!one || !("complaints" in one)) return [];

@@ -1,0 +1,192 @@
+import { describe, expect, it } from "vitest";
+import { ARCHITECTURES } from "../../../src/architectures/registry.js";
+import { check, simulate, solve, stack } from "../../../src/index.js";
+import { YEAR } from "../../../src/notation/units/duration.js";
+
+const MINUTE = 60;
+const BRIEFLY = { method: "crude", replications: 4, mttfEvents: 1 } as const;
+/** A node that fails once a year for exactly an hour on average, which the solver handles at once. */
+const NODE = { failures: { crash: { life: "1y", repair: { exponential: "1h" }, crew: false } } };
+const SIMPLE = { node: NODE, detection: "immediate", takeover: "immediate", coverage: "100%" };
+const SINGLE = { architecture: "single", ...SIMPLE };
+const ZONES = ["a", "b", "c"].map((name) => ({ name, kind: "zone", nodes: 1 }));
+
+const listCauses = (scenario: object) =>
+  simulate(scenario, {}, BRIEFLY)
+    .forecast!.causes.map(({ cause }) => cause)
+    .filter((cause) => cause !== "cluster")
+    .sort();
+const minutesOf = (
+  result: { forecast?: { causes: readonly { cause: string; downtimePerYear: number }[] } },
+  cause: string,
+) => (result.forecast!.causes.find((one) => one.cause === cause)?.downtimePerYear ?? 0) / MINUTE;
+
+describe("the production forecast", () => {
+  it("leaves every other result as it is without an environment", () => {
+    for (const architecture of ["n+1", "active-passive"]) {
+      const { forecast, ...rest } = simulate({ architecture }, {}, BRIEFLY);
+      expect(forecast).toMatchObject({ environment: "datacenter", isModeled: false });
+      expect(rest).toEqual(simulate({ architecture, environment: "none" }, {}, BRIEFLY));
+    }
+  });
+
+  it("is the sum of the presets' rates times their durations", () => {
+    const { forecast } = solve({ ...SINGLE, prices: "cloud" });
+    // Releases, configuration, overload, dependencies and the network last 2 h; then storage, region and zone, with their restarts.
+    const hours = 2 * (12 / 9 + 12 / 15 + 12 / 20 + 12 / 30 + 1 / 5) + 4 / 20 + (5 + 1 / 6) / 10 + (3.8 + 1 / 12) / 10;
+    expect(forecast!.downtimePerYear.mean / 3600 / (1 + hours)).toBeCloseTo(1, 2);
+    expect(forecast!.clusterDowntimePerYear / 3600).toBeCloseTo(1, 2);
+    expect(forecast!.availability.low).toBeCloseTo(1 - forecast!.downtimePerYear.high / YEAR, 12);
+  });
+
+  it("widens only what rests on presets", () => {
+    const { low, mean, high } = solve({ ...SINGLE, prices: "cloud" }).forecast!.downtimePerYear;
+    expect((mean - 3600) / (low - 3600)).toBeCloseTo(15, 0);
+    expect((high - 3600) / (mean - 3600)).toBeCloseTo(15, 0);
+  });
+
+  it.each([
+    ["one node", SINGLE],
+    ["five services with a spare", { architecture: "n+1", nodes: 6, ...SIMPLE }],
+  ])("agrees with the simulation and the solution of the environment: %s", (_, scenario) => {
+    const { forecast } = solve({ ...scenario, prices: "cloud" });
+    const modeled = { ...scenario, environment: "cloud", horizon: "100y" };
+    const solved = solve(modeled);
+    const simulated = simulate(modeled, {}, { ...BRIEFLY, replications: 150, level: 0.999 });
+    expect(solved.perService.downtimePerYear.mean).toBeCloseTo(forecast!.perService.downtimePerYear.mean, 3);
+    expect(solved.forecast!.clusterDowntimePerYear).toBeCloseTo(forecast!.clusterDowntimePerYear, -1);
+    const pairs = [
+      [solved.downtimePerYear, simulated.downtimePerYear],
+      [solved.outagesPerYear, simulated.outagesPerYear],
+      [solved.perService.outagesPerYear, simulated.perService.outagesPerYear],
+      [solved.downtimeByOrigin.release, simulated.downtimeByOrigin.release],
+      [solved.downtimeByPhase.detection, simulated.downtimeByPhase.detection],
+      [solved.mission!.downtime, simulated.mission!.downtime],
+    ];
+    for (const [exact, estimate] of pairs) {
+      expect(exact!.mean).toBeGreaterThan(estimate!.low);
+      expect(exact!.mean).toBeLessThan(estimate!.high);
+    }
+  });
+
+  it("includes the split-brains of a pair that has no fencing", () => {
+    const pair = { architecture: "active-passive", ...SIMPLE, detection: "3s", prices: "cloud" };
+    const modeled = simulate({ ...pair, environment: "cloud", horizon: "100y" }, {}, { ...BRIEFLY, replications: 20 });
+    expect(modeled.splitBrain!.perYear.mean).toBeGreaterThan(0.15);
+    // 0.2 partitions a year, each followed by 90 min of resynchronization.
+    for (const result of [modeled, simulate(pair, {}, BRIEFLY)])
+      expect(minutesOf(result, "partition") / 18).toBeCloseTo(1, 0);
+    expect(listCauses({ ...pair, state: "stateless" })).not.toContain("partition");
+  });
+
+  it("marks targets that only the cluster meets as at risk", () => {
+    const atRisk = (objectives: object) =>
+      simulate(
+        { architecture: "active-passive", ...SIMPLE, objectives },
+        {},
+        { replications: 100, method: "crude" },
+      ).forecast!.atRisk.map(({ name }) => name);
+    expect(atRisk({ availability: "99.99%", rto: "10min" })).toEqual(["availability", "rto"]);
+    expect(atRisk({ availability: "99.5%", rto: "2d" })).toEqual([]);
+    expect(atRisk({ rto: "10min", covers: "cluster" })).toEqual([]);
+  });
+});
+
+describe("an environment", () => {
+  const TEAM = ["configuration", "dependency", "overload", "release"];
+  const pool = { architecture: "active-active", state: "stateless", ...SIMPLE };
+
+  it.each(ARCHITECTURES.map(({ name }) => name))("fits the design %s", (architecture) => {
+    for (const environment of ["cloud", "datacenter", "server-room"]) {
+      const { forecast, perService } = simulate({ architecture, environment }, {}, { ...BRIEFLY, replications: 2 });
+      expect(forecast!.perService.downtimePerYear.mean).toBeCloseTo(perService.downtimePerYear.mean!, 3);
+      expect(forecast!.causes.reduce((sum, { share }) => sum + share, 0)).toBeCloseTo(1, 9);
+    }
+  });
+
+  it.each([
+    ["nothing", { prices: "cloud" }, ["network", "region", "zone"]],
+    ["nothing, on own hardware", {}, ["facility", "network", "rack"]],
+    ["three zones", { prices: "cloud", sites: ZONES }, ["region"]],
+    ["one zone", { prices: "cloud", sites: [{ name: "a", kind: "zone", nodes: 3 }] }, ["network", "region"]],
+    ["zones in a region", { prices: "cloud", sites: [{ name: "eu", kind: "region", inside: ZONES }] }, []],
+    ["three racks", { sites: ZONES.map((zone) => ({ ...zone, kind: "rack" })) }, ["facility"]],
+    ["three hosts", { sites: ZONES.map((zone) => ({ ...zone, kind: "host" })) }, ["facility", "network", "rack"]],
+    ["Jeff Dean's first year", { disruptions: [{ kind: "first-year" }] }, []],
+  ])("adds only the failure domains that are missing, given %s", (_, given, added) => {
+    expect(listCauses({ ...pool, ...given })).toEqual([...TEAM, ...added].sort());
+  });
+
+  it("puts a zone into each of several regions", () => {
+    const { layout } = simulate({ architecture: "hot-standby", environment: "cloud" }, {}, BRIEFLY);
+    expect(layout!.places.map(({ kind }) => kind)).toEqual(["region", "zone", "region", "zone"]);
+  });
+
+  it("uses the scenario's own disruption or storage instead of the preset", () => {
+    const disruptions = [{ kind: "overload", every: "1y", found: "immediate", mended: { exponential: "10min" } }];
+    const { downtimeByOrigin } = solve({ ...SINGLE, environment: "cloud", disruptions });
+    expect(downtimeByOrigin.overload!.mean! / MINUTE).toBeCloseTo(10, 1);
+    expect(listCauses(SINGLE)).toContain("storage");
+    expect(listCauses({ ...SINGLE, storage: { kind: "raid" } })).not.toContain("storage");
+  });
+
+  it("counts in the verdicts, unless the RTO covers the cluster only", () => {
+    const verdicts = (covers: string) =>
+      simulate(
+        {
+          architecture: "active-passive",
+          ...SIMPLE,
+          environment: "cloud",
+          objectives: { availability: "99.99%", rto: "10min", covers },
+        },
+        {},
+        { ...BRIEFLY, replications: 100 },
+      ).objectives.map(({ verdict }) => verdict);
+    expect(verdicts("all")).toEqual(["missed", "missed"]);
+    expect(verdicts("cluster")).toEqual(["missed", "met"]);
+  });
+
+  it("surrounds a stack once", () => {
+    const tier = { ...SINGLE, state: "stateless" };
+    const app = { prices: "cloud", stack: { services: { web: { ...tier, dependsOn: ["db"] }, db: tier } } };
+    const forecast = stack(app, {}, { method: "exact" }).forecast!;
+    const modeled = stack({ ...app, environment: "cloud" }, {}, { method: "exact" });
+    const oneTier = solve({ ...tier, prices: "cloud" }).forecast!.downtimePerYear.mean;
+    expect((forecast.downtimePerYear.mean - oneTier) / 3600).toBeCloseTo(1, 2);
+    expect(modeled.downtimePerYear.mean).toBeCloseTo(forecast.downtimePerYear.mean, 3);
+    expect(modeled.forecast!.clusterDowntimePerYear).toBeCloseTo(forecast.clusterDowntimePerYear, 3);
+    const simulated = stack({ ...app, environment: "cloud" }, {}, { method: "crude", replications: 500, level: 0.999 });
+    expect(simulated.downtimePerYear.low).toBeLessThan(forecast.downtimePerYear.mean);
+    expect(simulated.downtimePerYear.high).toBeGreaterThan(forecast.downtimePerYear.mean);
+  });
+});
+
+describe("how a team works", () => {
+  const changes = { deploys: "20/month", failureRate: "5%", rollout: "canary", rollback: "10min" };
+
+  it.each([undefined, "none", "cloud"])("adds its bad releases once, with the environment %s", (environment) => {
+    const { downtimeByOrigin, forecast } = solve({ ...SINGLE, changes, environment });
+    // 12 bad releases a year, of which a canary stops 80%; 30 min to notice and 10 to roll back.
+    expect(downtimeByOrigin.release!.mean! / MINUTE / (12 * 0.2 * 40)).toBeCloseTo(1, 2);
+    if (forecast) expect(minutesOf({ forecast }, "release") / (12 * 0.2 * 40)).toBeCloseTo(1, 2);
+  });
+
+  it("shortens and prevents outages by its practices", () => {
+    const result = solve({ ...SINGLE, changes, practices: ["on-call", "overload-protection", "dependency-fallbacks"] });
+    expect(minutesOf(result, "configuration")).toBeCloseTo(0.8 * 0.2 * (5 + 10), 1);
+    expect(minutesOf(result, "overload")).toBeCloseTo(0.6 * 0.2 * (5 + 20), 1);
+    expect(minutesOf(result, "dependency")).toBeCloseTo(0.4 * 0.2 * 120, 1);
+  });
+
+  it("has no bad releases if no deploy fails", () => {
+    const careful = { ...SINGLE, environment: "cloud", changes: { failureRate: "0%" } };
+    expect(minutesOf(solve(careful), "release")).toBe(0);
+    expect(minutesOf(simulate(careful, {}, BRIEFLY), "release")).toBe(0);
+  });
+
+  it("refuses releases that are described twice", () => {
+    expect(check({ ...SINGLE, changes, disruptions: [{ kind: "release" }] })).toMatchObject([
+      { path: "disruptions[0].kind", message: expect.stringContaining("count twice") },
+    ]);
+  });
+});
