@@ -5,6 +5,7 @@ export type { DrillResult } from "./answers/drill.js";
 export type { AgainstHistory, Fit, HistoryForecast } from "./answers/fit.js";
 export type { Cost, Estimate, Quantiles, Result } from "./answers/result.js";
 export type { Imported, Review } from "./answers/review.js";
+export type { SloFigures, SloResult } from "./answers/slo.js";
 export type { StackResult } from "./answers/stack.js";
 export type { Check } from "./answers/verify.js";
 export type { Architecture, Complaint, Design } from "./architectures/architecture.js";
@@ -44,6 +45,7 @@ export {
 export { majority, majorityAlive } from "./cluster/quorum/majority.js";
 export type { ClusterSpec } from "./cluster/spec.js";
 export type { HistoryOptions } from "./imports/outages/options.js";
+export type { ImportedSlo } from "./imports/slo/select.js";
 export type { Law } from "./kernel/law.js";
 export type { Declare, Model } from "./kernel/model.js";
 /** The commands. */
@@ -57,6 +59,8 @@ export { type Given, ScenarioError } from "./library/given.js";
 export { compareWithHistory, fit } from "./library/history.js";
 export { inWords, type Row, rows, table } from "./library/notebook.js";
 export { PLATFORMS, type Protocol } from "./library/platforms.js";
+/** The target and window in Sloth, Pyrra and OpenSLO files. */
+export { importSlo } from "./library/slo.js";
 export type { Problem } from "./notation/document/problem.js";
 export type { PlanResult } from "./planner/planResult.js";
 /** What each platform does between a fault and the service restored. */

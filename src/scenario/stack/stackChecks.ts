@@ -23,7 +23,7 @@ export const NOT_ONE_CLUSTER: Finding = {
 /** Of a scenario with a stack, what is asked of it as a whole; all else is said of one cluster. */
 export const OF_THE_WHOLE: readonly string[] = [
   ...["stack", "$schema", "title", "description", "horizon", "warmup", "seed", "objectives", "prices", "expect"],
-  ...["environment", "changes", "practices", "calibration", "downtimeCost", "slaCredit"],
+  ...["environment", "changes", "practices", "calibration", "downtimeCost", "slaCredit", "slo"],
   ...COMMON,
 ];
 
