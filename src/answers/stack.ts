@@ -89,6 +89,7 @@ export const stackSchema = z
     notes: same.notes,
     assumptions: z.array(same.assumptions.element.extend({ services: texts })),
     forecast: same.forecast,
+    slo: same.slo,
     history: same.history,
   })
   .describe(

@@ -18,6 +18,7 @@ import type { Expectation } from "./prices/expectation.js";
 import type { DowntimeCost } from "./prices/growingCost.js";
 import type { Needs } from "./prices/needsSchema.js";
 import type { SlaCredit } from "./prices/slaCredit.js";
+import type { Slo } from "./slo.js";
 
 /** A scenario ready to run: units resolved (seconds, shares of one), every default filled and listed. */
 export interface Scenario {
@@ -36,6 +37,8 @@ export interface Scenario {
   /** Seconds at the start that long-run figures leave out; undefined = the study's own rule. */
   readonly warmup?: number | undefined;
   readonly objectives: Objectives;
+  /** The SLO to assess; undefined if there is none. */
+  readonly slo?: Slo | undefined;
   readonly downtimeCost?: DowntimeCost | undefined;
   /** What customers are paid back; undefined: nothing. */
   readonly slaCredit?: SlaCredit | undefined;

@@ -195,10 +195,12 @@ const UNSAFE: Readonly<Record<Design["recoveryPoint"], string>> = {
   none: "a backup that cannot be read",
 };
 
-function unsafe({ corruption, storage, backup }: Scenario["spec"], { recoveryPoint }: Design): string {
+function unsafe({ corruption, storage, backup, disruptions }: Scenario["spec"], { recoveryPoint }: Design): string {
   if (backup.success !== undefined && (corruption || UNSAFE[recoveryPoint] === UNSAFE.backup))
     return "the further data that is lost when a restore has to use an older backup";
   if (corruption) return UNSAFE.backup;
+  if (!storage && recoveryPoint === "shared" && disruptions?.some(({ mending }) => mending === "storage"))
+    return "data lost on the shared storage or by replication";
   return storage && recoveryPoint === "shared"
     ? "corruption and deletion, of which no disk saves a copy"
     : UNSAFE[recoveryPoint];

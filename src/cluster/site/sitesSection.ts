@@ -5,6 +5,7 @@ import { name } from "../../notation/document/name.js";
 import { type Finding, type PathPart, quote } from "../../notation/document/problem.js";
 import { lawOf, lifeOf } from "../../notation/laws/law.js";
 import { type LawNotation, law, life } from "../../notation/laws/lawNotation.js";
+import type { DisruptionSpec } from "../disruption/disruptionSpec.js";
 import { type Ground, section } from "../section.js";
 import { type Designs, servesEverywhere, spansSites } from "../traits.js";
 import { DOMAIN_KINDS, type DomainFailure, type DomainKind, type DomainSpec, type SitesSpec } from "./sitesSpec.js";
@@ -63,7 +64,7 @@ type Document = {
   readonly sites?: readonly WrittenDomain[] | undefined;
 };
 
-type Whole = { readonly sites?: SitesSpec | undefined };
+type Whole = { readonly sites?: SitesSpec | undefined; readonly disruptions?: readonly DisruptionSpec[] | undefined };
 
 /** `sites:` of a scenario: where the nodes are, and what fails with whom. */
 export const sites = section({
@@ -86,7 +87,8 @@ export const sites = section({
       fails ? [fails.detection, fails.repair, fails.restart, ...(fails.redirect ? [fails.redirect] : [])] : [],
     ),
   lives: ({ sites = [] }: Whole) => sites.flatMap(({ fails }) => (fails ? [fails.life] : [])),
-  leavesOut: ({ sites }: Whole) => (sites ? [] : ["loss of the site"]),
+  leavesOut: ({ sites, disruptions }: Whole) =>
+    sites || disruptions?.some(({ mending }) => mending === "site") ? [] : ["loss of the site"],
 });
 
 /** The names of all domains, in the order of their numbers. */

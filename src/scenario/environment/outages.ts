@@ -2,7 +2,7 @@ import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js"
 import { buildDisruption, type WrittenDisruption } from "../../cluster/disruption/disruptionsSection.js";
 import { DISRUPTION_OF } from "../../cluster/site/sitesSpec.js";
 import { immediate } from "../../kernel/laws/immediate.js";
-import { inTurn } from "../../kernel/laws/made/sum.js";
+import { shifted } from "../../kernel/laws/made/shifted.js";
 import { lawOf, lifeOf } from "../../notation/laws/law.js";
 import type { Defaults } from "../../notation/presets/defaults.js";
 import type { Changes, Practice } from "./environmentSchema.js";
@@ -24,7 +24,7 @@ export function buildTypicalOutage(kind: TypicalKind, team: Team, defaults: Defa
   return { ...buildDisruption(written, { defaults, detection: immediate }), isOfEnvironment: true };
 }
 
-/** Builds the loss of a failure domain that holds all nodes: the service is down until it is back and they have restarted. */
+/** Builds the loss of a failure domain that holds all nodes: the service is down until it is back, plus their mean restart time. */
 export function buildEnclosureOutage({ cause, kind }: Enclosure, defaults: Defaults): DisruptionSpec {
   const preset = (field: string) => [`site.${kind}.${field}`, `site.${kind}.${field}`] as const;
   return {
@@ -32,7 +32,10 @@ export function buildEnclosureOutage({ cause, kind }: Enclosure, defaults: Defau
     disruption: DISRUPTION_OF[kind],
     every: lifeOf(defaults.life(...preset("life"))),
     found: immediate(),
-    mended: inTurn([lawOf(defaults.law(...preset("repair"))), lawOf(defaults.law(...preset("restart")))]),
+    mended: shifted({
+      by: lawOf(defaults.law(...preset("restart"))).mean,
+      law: lawOf(defaults.law(...preset("repair"))),
+    }),
     mending: "site",
     losesData: false,
     isOfEnvironment: true,

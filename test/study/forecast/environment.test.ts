@@ -72,7 +72,7 @@ describe("the production forecast", () => {
   it("includes the split-brains of a pair that has no fencing", () => {
     const pair = { architecture: "active-passive", ...SIMPLE, detection: "3s", prices: "cloud" };
     const modeled = simulate({ ...pair, environment: "cloud", horizon: "100y" }, {}, { ...BRIEFLY, replications: 20 });
-    expect(modeled.splitBrain!.perYear.mean).toBeGreaterThan(0.15);
+    expect(modeled.splitBrain!.incidentsPerYear.mean).toBeGreaterThan(0.15);
     // 0.2 partitions a year, each followed by 90 min of resynchronization.
     for (const result of [modeled, simulate(pair, {}, BRIEFLY)])
       expect(minutesOf(result, "partition") / 18).toBeCloseTo(1, 0);
