@@ -58,7 +58,7 @@ interface Set {
 }
 
 function setOf(text: string): Set {
-  const asked = readQuestion({ text, fileName: "bench", catalogue });
+  const asked = readQuestion({ text, fileName: "bench", catalogue, overrides: { environment: "none" } });
   if ("problems" in asked) throw new Error(asked.problems[0]?.message);
   return { candidates: candidatesFor(asked).candidates, terms: termsOf(asked) };
 }

@@ -21,3 +21,16 @@ settings:
       retryTimeout: {value: 7s, grade: vendor, source: "patroni docs/dynamic_configuration.rst: at least 3; loop_wait + 2 retry_timeout must not exceed ttl"}
     sentinel:
       downAfter: {value: 5s, grade: vendor, source: "Redis documentation, Sentinel quick tutorial: down-after-milliseconds 5000"}
+  # What operating practices take of one team's time, however many services it runs. What they achieve is in environments.yaml.
+  practices:
+    canary:
+      hours: {value: 60, low: 30, high: 200, grade: assumed, source: "two weeks to build staged rollouts with automatic checks, written off over four years, and under an hour a week to maintain them"}
+    fast-rollback:
+      hours: {value: 40, low: 16, high: 120, grade: assumed, source: "a rollback in one step, reversible schema changes, and a rehearsal each quarter"}
+      takes: {value: 5min, low: 1min, high: 15min, grade: assumed, source: "one command redeploys the previous release"}
+    on-call:
+      hours: {value: 208, low: 100, high: 800, grade: assumed, source: "standby pay worth four hours of work for each week of the rotation"}
+    overload-protection:
+      hours: {value: 60, low: 30, high: 200, grade: assumed, source: "rate limits, load shedding and retry budgets, with a load test each quarter"}
+    dependency-fallbacks:
+      hours: {value: 80, low: 40, high: 300, grade: assumed, source: "timeouts, circuit breakers, and a cached or reduced response for each dependency, tested twice a year"}

@@ -3,6 +3,7 @@ import { DISRUPTION_CLASSES } from "../cluster/disruption/disruptionClass.js";
 import { estimate, number, text, texts } from "../figures/forms.js";
 import { OBJECTIVE_NAMES } from "../objectives/registry.js";
 import { SAFEGUARDS } from "../scenario/prices/safeguardsSchema.js";
+import { environmentSummarySchema, measuresSchema, notCoveredSchema } from "./planEnvironment.js";
 import { resultSchema, verdict } from "./result.js";
 import { safeguardsSchema } from "./safeguards.js";
 
@@ -15,6 +16,11 @@ const named = {
     .nullable()
     .describe("How it differs from others of the size: where nodes stand, how data is copied; null: as usual."),
   copies: number.describe("So many of it are bought, each for its own services."),
+  practices: texts
+    .exactOptional()
+    .describe(
+      "Practices to adopt beyond today's, which infrastructure pays for: canary, fast-rollback, on-call, overload-protection, dependency-fallbacks.",
+    ),
 };
 const strategy = z.enum(["none", "dr", "ha", "ha+dr"]);
 const objective = z.enum(OBJECTIVE_NAMES);
@@ -206,6 +212,14 @@ export const planSchema = z
         ties: texts.describe("Candidates whose total cannot be told from it."),
       })
       .nullable(),
+    environment: environmentSummarySchema
+      .exactOptional()
+      .describe("The environment that is assumed, or what a typical one would add."),
+    measures: measuresSchema.exactOptional().describe("What each practice, more zones and more nodes cost and save."),
+    notCovered: z
+      .array(notCoveredSchema)
+      .exactOptional()
+      .describe("What an RTO or RPO without a class does not cover, and what covering it would cost."),
     options: z
       .array(option)
       .describe("What to choose from, the advice first, each candidate once; what there is comes last."),

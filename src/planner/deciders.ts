@@ -3,9 +3,10 @@ import { formatDuration } from "../notation/units/duration.js";
 import { duration, sum } from "../notation/words/numbers.js";
 import { YEAR } from "../readings/simulate/observers/observation.js";
 import { phrase } from "../report/words/layout.js";
+import { withPractices } from "./environment/variants.js";
 import type { Candidate } from "./market/candidates.js";
-import { nameOf } from "./market/names.js";
-import { cheapest, type Market, priced } from "./market/search.js";
+import { nameBeside, nameOf } from "./market/names.js";
+import { cheapest, type Market, priced, withBestPractices } from "./market/search.js";
 import { type Judgement, judge, stated, type Terms, without } from "./measure/judge.js";
 import { cautious, secondsDown } from "./measure/measure.js";
 import type { Decider } from "./planResult.js";
@@ -41,6 +42,8 @@ export function decidersOf(market: Market, chosen: Judgement, terms: Terms): Dec
 function worseThough({ candidates, gauge }: Market, { candidate, measured }: Judgement, terms: Terms): Decider[] {
   if (terms.downtimeCost === 0 && !terms.slaCredit && terms.objectives.availability === undefined) return [];
   const down = (one: Candidate) => secondsDown(gauge.measure(one));
+  // In an environment, the table of measures says what another node does.
+  if (candidate.exposure) return [];
   const larger = candidates
     .filter(({ nodes, settings, strategy }) => nodes > candidate.nodes && settings === null && strategy === "ha")
     .reduce<Candidate | null>((best, one) => (best && down(best) <= down(one) ? best : one), null);
@@ -62,7 +65,7 @@ function missing(
 ): Decider {
   const { misses } = judge(market.gauge, other, terms, "thorough");
   const why = misses.map(({ text }) => text).join("; ");
-  const text = `${label(objective)} decides: ${nameOf(other)} ${saves(market, chosen, other, terms)} and does all else that is asked, but ${why}`;
+  const text = `${label(objective)} decides: ${nameBeside(other, chosen.candidate)} ${saves(market, chosen, other, terms)} and does all else that is asked, but ${why}`;
   return { decides: objective, instead: other.id, text };
 }
 
@@ -98,7 +101,7 @@ function price(
   const down = duration(times({ mean: longer, low: longer, high: longer, level: 1 }, 1));
   const worth = decides === "slaCredit" ? `for which customers are paid back ${saved} more` : `which costs ${saved}`;
   const verdict = tied(market, chosen, free, terms) ? "the money is about even" : "the money decides";
-  const text = `${verdict}: ${nameOf(free.candidate)} would meet the objectives too, but is down ${down} a year longer, ${worth}; this costs ${dearer} a year more to have`;
+  const text = `${verdict}: ${nameBeside(free.candidate, candidate)} would meet the objectives too, but is down ${down} a year longer, ${worth}; this costs ${dearer} a year more to have`;
   return [{ decides, instead: free.candidate.id, text }];
 }
 
@@ -106,7 +109,7 @@ function price(
 function together(market: Market, chosen: Judgement, terms: Terms): Decider[] {
   const total = (one: Candidate) => cautious(priced(market, one, terms).total);
   const own = total(chosen.candidate);
-  const cheaper = market.candidates.filter((one) => one.infrastructure < own && total(one) < own);
+  const cheaper = withBestPractices(market, terms).filter((one) => one.infrastructure < own && total(one) < own);
   cheaper.sort((a, b) => total(a) - total(b));
   const other = cheaper.find(({ architecture }) => architecture === cheaper.at(-1)!.architecture);
   if (!other) return [{ decides: "cost", instead: null, text: "nothing considered costs less in total" }];
@@ -135,8 +138,10 @@ function setting({ candidates, gauge }: Market, { candidate, measured }: Judgeme
   const alike = candidates.filter(
     (one) => one.architecture === architecture && one.nodes === nodes && one.repairContract === repairContract,
   );
-  const plain = alike.find((one) => one.settings === null);
-  if (settings === null || !plain) return [];
+  const cluster = alike.find((one) => one.settings === null);
+  // The table of measures says what spreading the nodes is good for.
+  if (settings === null || !cluster || candidate.isSpread) return [];
+  const plain = withPractices(cluster, candidate.practices);
   const other = gauge.measure(plain);
   const down = (one: typeof measured) => duration(times(one.unavailability, YEAR));
   const splits = other.splits.mean ?? 0;

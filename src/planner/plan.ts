@@ -9,13 +9,17 @@ import { AMBIGUOUS_INPUT, listInputWarnings } from "../study/inputWarnings.js";
 import type { Progress } from "../study/method/ask.js";
 import { explainPricing } from "../study/notes.js";
 import { decidersOf } from "./deciders.js";
+import { assumeEnvironment, checkCoverage } from "./environment/assumeEnvironment.js";
+import { findCluster } from "./environment/cluster.js";
+import { weighMeasures } from "./environment/measures.js";
+import { listEnvironmentAssumptions, summarizeEnvironment } from "./environment/summary.js";
 import { flipsOf } from "./flips/flips.js";
 import { priceIdleNodes } from "./idlePrice.js";
 import { liftingsOf } from "./lifting.js";
 import { type Candidate, candidatesFor, nearestOf, type Unfit } from "./market/candidates.js";
 import { findMoreSizes } from "./market/moreSizes.js";
 import { bestSoFar } from "./market/names.js";
-import { byTotal, cheapest, type Market, priced } from "./market/search.js";
+import { byTotal, cheapest, type Market, priced, withBestPractices } from "./market/search.js";
 import { type Today, todayOf, withToday } from "./market/today.js";
 import { worthALook } from "./market/worthALook.js";
 import { type Judgement, judge, type Terms, without } from "./measure/judge.js";
@@ -38,6 +42,7 @@ import { grantedBy, warningsBeside } from "./told/granted.js";
 import { judgedOf, named, tied } from "./told/judged.js";
 import { dearerNotes, NO_LEVERS, notesOf, searchEnd, searchNotes } from "./told/notes.js";
 import { unheard } from "./told/unheard.js";
+import { listNotCovered } from "./uncovered/notCovered.js";
 
 /**
  * Recommends what to buy for a scenario's needs: the candidate of least total cost (infrastructure, and downtime and
@@ -54,7 +59,10 @@ export function plan(
   const { asked, terms, today, all, unfit, search, bought, dearer, asTheyAre, chosen } = choice;
   const isSet = chosen?.candidate.plain !== undefined;
   const more = isSet ? [chosen] : chosen ? [] : beyondBudget(bought, all, terms);
-  const market = { ...bought, candidates: [...bought.candidates, ...more.map(({ candidate }) => candidate)] };
+  const market = {
+    ...bought,
+    candidates: [...bought.candidates, ...more.map(({ candidate }) => findCluster(candidate))],
+  };
   const judged = more.length > 0 ? inOrder(market, terms, [...asTheyAre, ...more]) : asTheyAre;
   const obstacle = chosen
     ? null
@@ -72,6 +80,10 @@ export function plan(
   const recommendation = chosen && recommendationOf(asked, market, terms, chosen, others, !market.isShortlist, looking);
   const told = (judgement: Judgement) => judgedOf(market, judgement, chosen, terms);
   const considered = new Map(judgements.map((one) => [one.candidate, told(one)]));
+  const subject = chosen?.candidate ?? all[0];
+  const ofEnvironment = subject ? listEnvironmentAssumptions(asked, subject) : [];
+  const measures = chosen && weighMeasures(asked, market, all, chosen.candidate);
+  const notCovered = chosen ? listNotCovered(asked, terms, chosen.candidate) : [];
   return {
     formatVersion: "1.0",
     scenario: asked.base.title,
@@ -80,6 +92,9 @@ export function plan(
     services: asked.services,
     asked: asked.document,
     recommendation,
+    ...(subject && { environment: summarizeEnvironment(asked, subject, chosen !== null) }),
+    ...(measures && { measures }),
+    ...(notCovered.length > 0 && { notCovered }),
     options: [...choices].map(([candidate, is]) => ({
       ...(considered.get(candidate) ?? told(closely(candidate))),
       ...optionOf(market.gauge, candidate, terms, today),
@@ -89,7 +104,7 @@ export function plan(
     obstacle,
     candidates: [...considered.values()],
     search: search && { ...search, excluded: search.excluded + dearer },
-    pareto: paretoOf(market),
+    pareto: paretoOf({ ...market, candidates: withBestPractices(market, terms) }),
     unfit,
     notes: [
       ...searchNotes(search),
@@ -106,10 +121,11 @@ export function plan(
         [...considered.values()].some(({ dataLossCost }) => dataLossCost),
       ),
     ],
-    assumed: assumedCount(asked.base.assumptions),
+    assumed: assumedCount([...asked.base.assumptions, ...ofEnvironment]),
     assumptions: [
       ...(asked.idlePrice ? [asked.idlePrice] : []),
       ...(chosen ? assumptionsOf(chosen.candidate.scenario, chosen.candidate.design) : asked.base.assumptions),
+      ...ofEnvironment,
     ],
   };
 }
@@ -144,8 +160,11 @@ export function chooseAdvice(
   if ("problems" in read) return read;
   const tooLarge = checkSize(read);
   if (tooLarge) return { problems: [read.problemAt(tooLarge)] };
-  const asked = priceIdleNodes(read);
-  if ("problems" in asked) return asked;
+  const withPrice = priceIdleNodes(read);
+  if ("problems" in withPrice) return withPrice;
+  const asked = assumeEnvironment(withPrice);
+  const uncoverable = checkCoverage(asked);
+  if (uncoverable) return { problems: [asked.problemAt(uncoverable)] };
   const terms = termsOf(asked);
   const today = todayOf(asked, terms);
   if (today && "problem" in today) return { problems: [today.problem] };
@@ -233,7 +252,9 @@ function beyondBudget(market: Market, all: readonly Candidate[], terms: Terms): 
   const free = without(terms, "budget");
   const { candidates, level } = shortlist(all, free, () => {});
   const found = cheapest({ ...market, candidates, gauge: newGauge(level) }, free, "thorough")?.candidate;
-  return found && !market.candidates.includes(found) ? [judge(market.gauge, found, terms, "thorough")] : [];
+  return found && !market.candidates.includes(findCluster(found))
+    ? [judge(market.gauge, found, terms, "thorough")]
+    : [];
 }
 
 /** What the candidates are held to. */

@@ -1,6 +1,7 @@
 import { chance, duration, money, sum } from "../notation/words/numbers.js";
 import { assumptionParts, list, type Report, table, warningTexts } from "../report/page/report.js";
 import { objectiveTable, singleFaults } from "../report/page/resultReport.js";
+import { formatCauses, listMeasureRows } from "./environment/environmentText.js";
 import { optionRows, optionTexts } from "./options/optionsText.js";
 import type { PlanResult } from "./planResult.js";
 import { advice, BAD_YEAR_NOTE, badYears, table as candidateRows, obstacles } from "./planText.js";
@@ -10,6 +11,7 @@ import { formatSafeguards, listWaysOut } from "./safeguards/safeguardsText.js";
 /** The report of `plan`. */
 export function planReport(plan: PlanResult): Report {
   const { recommendation, obstacle, candidates, currency, unfit, notes, assumed, assumptions } = plan;
+  const { environment, measures, notCovered = [] } = plan;
   const growing = recommendation?.growing;
   const chosen = candidates.find(({ id }) => id === recommendation?.candidate.id);
   const badYear = badYears(plan);
@@ -32,6 +34,11 @@ export function planReport(plan: PlanResult): Report {
     sections: {
       objectives: [
         ...objectiveTable(chosen ? plan.options[0]!.objectives : []),
+        ...(environment ? [environment.text, ...list("By cause:", formatCauses(plan))] : []),
+        ...list(
+          "Not covered by the RTO/RPO, with an estimate of what covering it would cost:",
+          notCovered.map(({ text }) => text),
+        ),
         ...list("What stands in the way:", obstacles(plan)),
         ...list("What would be enough:", listWaysOut(obstacle)),
         ...list("The advice would change if:", recommendation?.wouldChangeIf.map(({ text }) => text) ?? []),
@@ -39,6 +46,8 @@ export function planReport(plan: PlanResult): Report {
       architecture: [
         ...formatSafeguards(recommendation?.safeguards).map((line) => `${line}.`),
         ...list("Why:", recommendation?.reasons ?? []),
+        ...(measures ? ["Practices and hardware:", ...table(listMeasureRows(measures, currency), true)] : []),
+        ...(measures?.conclusion ? [measures.conclusion] : []),
         ...list("Equally good:", recommendation?.ties ?? []),
         ...list("What there is to choose:", optionTexts(plan)),
         ...table(optionRows(plan), true),

@@ -1,3 +1,4 @@
+import type { EnvironmentSummary, Measures, NotCovered } from "../answers/planEnvironment.js";
 import type { Estimate, Insight, Method, Result } from "../answers/result.js";
 import type { Safeguards } from "../answers/safeguards.js";
 import type { Architecture } from "../architectures/architecture.js";
@@ -6,6 +7,7 @@ import type { Held } from "../objectives/objective.js";
 import type { ObjectiveName } from "../objectives/registry.js";
 import type { Verdict } from "../objectives/results.js";
 import type { Safeguard } from "../scenario/prices/safeguardsSchema.js";
+import type { PracticeName } from "./environment/practices.js";
 
 /** A purchase by name: replay one copy of it with `run --arch … --nodes … --repair-contract …`. */
 export interface CandidateName {
@@ -19,6 +21,8 @@ export interface CandidateName {
   readonly settings: string | null;
   /** So many of it are bought, each for its own services. */
   readonly copies: number;
+  /** The practices that the team adopts beyond today's; absent if the plan counts no outages from outside the cluster. */
+  readonly practices?: readonly PracticeName[];
 }
 
 type Strategy = Architecture["strategy"];
@@ -248,6 +252,12 @@ export interface PlanResult {
     /** Candidates whose total cannot be told from it. */
     readonly ties: readonly string[];
   } | null;
+  /** The environment that is assumed, or what a typical one would add. Absent without candidates, and in plans of earlier releases. */
+  readonly environment?: EnvironmentSummary;
+  /** What each practice, more zones and more nodes cost and save. Absent without an environment or a recommendation. */
+  readonly measures?: Measures;
+  /** What an RTO or RPO without a class does not cover. Absent if there is no such objective, or no recommendation. */
+  readonly notCovered?: readonly NotCovered[];
   /** What to choose from, the advice first, each candidate once; what there is comes last. */
   readonly options: readonly Option[];
   /** Why what there is cannot do what has to run, and is no option; null where it can, and where nobody said what it is. */

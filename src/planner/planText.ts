@@ -5,7 +5,9 @@ import { asksForObservations } from "../objectives/evidence.js";
 import { insightText } from "../report/answer/insightText.js";
 import { warningsText } from "../report/answer/verdictText.js";
 import { columns, listed, type Paint, paintOf, type Style, wrapped } from "../report/words/layout.js";
-import { budgeted, cut, fitted, moreLine } from "../report/words/tenSeconds.js";
+import { budgeted, cut, fitted, linesAt, moreLine, shortened } from "../report/words/tenSeconds.js";
+import { formatCauses, listMeasureRows, summarizeNotCovered } from "./environment/environmentText.js";
+import { tagPractices } from "./environment/practices.js";
 import { nameOf } from "./market/names.js";
 import { LOAD_COLUMNS, loadCells, optionRows, optionTexts } from "./options/optionsText.js";
 import type { Judged, PlanResult } from "./planResult.js";
@@ -26,44 +28,80 @@ const ITEMS = 3;
 /** Of those, as many as fit in so many lines. */
 const LIST_LINES = 5;
 
+/** The lines for each list of a brief plan, and the number of candidates beside the recommendation. */
+interface Room {
+  readonly why: number;
+  readonly granted: number;
+  readonly flips: number;
+  readonly beside: number;
+}
+
+/** A brief plan has the first of these that fits its screen. */
+const ROOMS: readonly Room[] = [
+  { why: LIST_LINES, granted: LIST_LINES, flips: LIST_LINES, beside: BESIDE },
+  { why: LIST_LINES, granted: LIST_LINES, flips: 3, beside: BESIDE },
+  { why: LIST_LINES, granted: 3, flips: 3, beside: 1 },
+  { why: LIST_LINES, granted: 3, flips: 3, beside: 0 },
+  { why: 3, granted: 2, flips: 2, beside: 0 },
+  { why: LIST_LINES, granted: 2, flips: 0, beside: 0 },
+  { why: 3, granted: 2, flips: 0, beside: 0 },
+  { why: 2, granted: 1, flips: 0, beside: 0 },
+];
+
 /** A plan in what a person reads in ten seconds: the advice, the first reasons, what would change it, what comes next. */
 export function briefPlan(plan: PlanResult, style: Style): string {
   const paint = paintOf(style);
   const { width } = style;
-  const list = (title: string, texts: readonly string[]): string[] =>
-    texts.length === 0 ? [] : [paint.bold(title), ...firstOf(texts, width)];
+  const list = (title: string, texts: readonly string[], room = LIST_LINES): string[] =>
+    texts.length === 0 || room === 0 ? [] : [paint.bold(title), ...firstOf(texts, width, room)];
+  const paragraph = (text: string): string[] => wrapped(text, width, 2);
   const { recommendation, obstacle } = plan;
   const options = optionTexts(plan);
   const unused = unheardIn(plan.notes);
   const head = wrapped(advice(plan), width, 2).map((line) => paint.bold(line));
-  const body = [
-    ...formatSafeguards(recommendation?.safeguards).flatMap((line) => wrapped(line, width, 2)),
+  const compose = ({ why, granted, flips, beside }: Room): string[] => [
+    ...formatSafeguards(recommendation?.safeguards).flatMap(paragraph),
+    ...(plan.environment ? paragraph(plan.environment.text) : []),
     ...searched(plan).map((line) => cut(line, width)),
-    ...list("Why", recommendation?.reasons ?? []),
+    ...list("Why", recommendation?.reasons ?? [], why),
+    ...formatMeasures(plan, paint, width),
+    ...summarizeNotCovered(plan).flatMap(paragraph),
     // A rebuild is done by people anyhow.
     ...list(
       "It takes for granted",
       recommendation?.candidate.nodes === 1 ? [] : (recommendation?.takesForGranted ?? []),
+      granted,
     ),
-    ...list("This would change if", recommendation?.wouldChangeIf.map(({ text }) => text) ?? []),
+    ...list("This would change if", recommendation?.wouldChangeIf.map(({ text }) => text) ?? [], flips),
     ...list("What stands in the way", obstacles(plan)),
     ...list("What would be enough", listWaysOut(obstacle)),
-    ...(options.length > 0 ? list("Options", options) : closest(plan, paint, width)),
+    ...(options.length > 0 ? list("Options", options) : closest(plan, paint, width, beside)),
     ...tooClose(plan, width).map((line) => cut(line, width)),
     ...(unused.length > 0 ? [cut(`Not used (--details says why): ${unused.join(", ")}`, width)] : []),
     ...[plan.assumed ?? []].flat(),
     moreLine(`all ${plan.candidates.length} candidates, what was not considered, notes`, paint, width),
   ];
-  return budgeted({ head, warnings: recommendation?.warnings ?? [], body }, paint, width);
+  const warnings = recommendation?.warnings ?? [];
+  const room = linesAt(width) - head.length - Math.min(1, warnings.length);
+  const body = ROOMS.map(compose).find(({ length }) => length <= room) ?? compose(ROOMS.at(-1)!);
+  return budgeted({ head, warnings, body }, paint, width);
+}
+
+/** The table of measures and its conclusion; nothing for a plan without an environment. */
+function formatMeasures({ measures, currency }: PlanResult, paint: Paint, width: number): string[] {
+  if (!measures) return [];
+  const [head, ...rows] = columns(listMeasureRows(measures, currency)).map((line) => cut(line, width));
+  return [paint.bold(head!), ...rows, ...(measures.conclusion ? wrapped(measures.conclusion, width, 2) : [])];
 }
 
 /** The first items, whole, as far as there is room; one that alone is too long is cut. */
-function firstOf(texts: readonly string[], width: number): string[] {
+function firstOf(texts: readonly string[], width: number, room: number): string[] {
   const lines: string[] = [];
   for (const text of texts.slice(0, ITEMS)) {
     const own = listed([text], width);
-    if (lines.length + own.length <= LIST_LINES) lines.push(...own);
-    else if (lines.length === 0) lines.push(cut(`  - ${text}`, width));
+    if (lines.length + own.length <= room) lines.push(...own);
+    else if (lines.length === 0)
+      lines.push(...(room < LIST_LINES ? shortened(own, room, width) : [cut(`  - ${text}`, width)]));
   }
   return lines;
 }
@@ -72,11 +110,12 @@ function firstOf(texts: readonly string[], width: number): string[] {
 const formatMean: typeof duration = (estimate) => (estimate.mean ? formatDuration(estimate.mean) : duration(estimate));
 
 /** The cheapest that do what is asked, the advice among them; with no advice the cheapest of all. */
-function closest(plan: PlanResult, paint: Paint, width: number): string[] {
+function closest(plan: PlanResult, paint: Paint, width: number, count: number): string[] {
+  if (count === 0) return [];
   const { candidates, recommendation } = plan;
   const chosen = recommendation?.candidate.id;
   const feasible = candidates.filter((one) => one.feasible && one.id !== chosen);
-  const beside = (recommendation ? feasible : candidates).slice(0, BESIDE);
+  const beside = (recommendation ? feasible : candidates).slice(0, count);
   const shown = candidates.filter((one) => one.id === chosen || beside.includes(one));
   const lines = fitted(table({ ...plan, candidates: shown }, formatMean), width);
   return shown.length === 0 ? [] : [paint.bold("Beside it, per service"), ...lines];
@@ -91,9 +130,16 @@ export function planText(plan: PlanResult, style: Style): string {
   return [
     paint.bold(advice(plan)),
     ...formatSafeguards(plan.recommendation?.safeguards).flatMap((line) => wrapped(line, width, 2)),
+    ...(plan.environment ? wrapped(plan.environment.text, width, 2) : []),
     ...warningsText({ warnings: plan.recommendation?.warnings ?? [] }, paint, width),
     ...searched(plan),
     ...section("Why", listed(plan.recommendation?.reasons ?? [], width)),
+    ...section("Practices and hardware", formatMeasures(plan, paint, width)),
+    ...section("Not covered by the RTO/RPO (estimates)", listed(plan.notCovered?.map(({ text }) => text) ?? [], width)),
+    ...section(
+      plan.environment?.isIncluded ? "Downtime from the environment" : "A typical environment would add",
+      listed(formatCauses(plan), width),
+    ),
     ...section("It takes for granted", listed(plan.recommendation?.takesForGranted ?? [], width)),
     ...section("Equally good", listed(plan.recommendation?.ties ?? [], width)),
     ...section("This would change if", listed(plan.recommendation?.wouldChangeIf.map(({ text }) => text) ?? [], width)),
@@ -208,9 +254,11 @@ export function table(
 ): string[][] {
   const isPriced = candidates.some(({ outageCost, credits }) => outageCost || credits);
   const isBusy = candidates.some(({ underLoad }) => underLoad);
+  const hasPractices = candidates.some(({ practices }) => practices?.length);
   const rows = candidates.map((one) => [
     one.id === recommendation?.candidate.id ? "→" : "",
-    one.id,
+    one.id.slice(0, one.id.length - tagPractices(one.practices ?? []).length),
+    ...(hasPractices ? [`${one.practices?.length ?? 0}`] : []),
     sum(one.infrastructure, currency),
     ...(isPriced ? [money(one.total, currency)] : []),
     formatDowntime(one.downtimePerYear),
@@ -221,6 +269,7 @@ export function table(
     [
       "",
       "candidate",
+      ...(hasPractices ? ["practices"] : []),
       "infrastructure",
       ...(isPriced ? ["with outages"] : []),
       "down a year",

@@ -13,6 +13,7 @@ import { readScenario } from "../scenario/readScenario.js";
 import type { Scenario } from "../scenario/scenario.js";
 import { NOT_ONE_CLUSTER } from "../scenario/stack/stackChecks.js";
 import { block, type Document } from "./document.js";
+import type { PlanEnvironment } from "./environment/exposure.js";
 import { implied, restoreSeconds, restoresImplied } from "./implied.js";
 
 /** What a plan is asked from: the text of a scenario with `needs:`, and what flags say on top. */
@@ -42,6 +43,8 @@ export interface Asked {
   readonly notes: readonly string[];
   /** The price of downtime that stands in for a missing one; see `priceIdleNodes`. */
   readonly idlePrice?: Assumption;
+  /** Set where outages from outside the cluster are added to its figures in closed form; see `assumeEnvironment`. */
+  readonly environment?: PlanEnvironment;
   /** Scenarios read so far, by their text: without a constraint most candidates are those there were with it. */
   readonly known: Map<string, ReturnType<typeof readScenario>>;
   /** Where in the text something about it is wrong after all. */
@@ -115,7 +118,8 @@ export function scenarioWith(asked: Asked, changes: Document): Scenario | { read
       ...(days !== undefined && { days }),
     },
   };
-  const whole: Document = { ...asked.document, downtimeCost, ...inHours, needs, ...changes };
+  const clusterOnly = asked.environment && { environment: undefined, changes: undefined, practices: undefined };
+  const whole: Document = { ...asked.document, ...clusterOnly, downtimeCost, ...inHours, needs, ...changes };
   const needsLoad = (whole.requests ?? whole.stream ?? whole.pattern) !== undefined;
   const load = needsLoad ? hardest(asked.needs, asked.base.spec.load)?.load : undefined;
   const text = JSON.stringify(load ? { ...whole, service: { ...(whole.service as object), ...written(load) } } : whole);

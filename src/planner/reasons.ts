@@ -42,7 +42,8 @@ function cost(market: Market, chosen: Judgement, others: readonly Judgement[], t
   const among = rivals === 0 ? alone : least;
   const down = upTo(times(measured.unavailability, YEAR), (one) => duration(one, " a year"));
   const paid = (estimate: Estimate) => upTo(estimate, (one) => money(one, currency));
-  const parts = [`${sum(price.infrastructure, currency)} for infrastructure`];
+  const bought = candidate.practices?.length ? "infrastructure and practices" : "infrastructure";
+  const parts = [`${sum(price.infrastructure, currency)} for ${bought}`];
   const lostWork = estimateLostWork(measured.figures) * YEAR;
   const besides = lostWork > 0 ? ` and ${formatDuration(lostWork)} of lost work and checkpoints` : "";
   if (terms.downtimeCost > 0) parts.push(`${paid(price.outage)} for ${down} of downtime${besides}`);

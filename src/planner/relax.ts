@@ -4,9 +4,12 @@ import type { Reach } from "../objectives/objective.js";
 import { type ObjectiveName, objectiveNamed } from "../objectives/registry.js";
 import { isAbsent } from "../objectives/verdict.js";
 import { absentText, timeText } from "../objectives/words.js";
+import { findCluster } from "./environment/cluster.js";
+import { explainEnvironmentLimit } from "./environment/limit.js";
+import { choosePractices, listVariants, withPractices } from "./environment/variants.js";
 import type { Candidate, Unfit } from "./market/candidates.js";
 import { nameOf } from "./market/names.js";
-import { byTotal, cheapest, LONGEST, type Market, shortest } from "./market/search.js";
+import { byTotal, cheapest, LONGEST, type Market, shortest, withEveryVariant } from "./market/search.js";
 import { asking, judge, only, stated, type Terms, without } from "./measure/judge.js";
 import { type Effort, knownOf } from "./measure/known.js";
 import { secondsDown } from "./measure/measure.js";
@@ -46,7 +49,7 @@ export function obstacleOf(
   giving.sort((a, b) => stretch(a, terms) - stretch(b, terms));
   const relaxations = [...giving, ...liftings];
   const excludes = stated(terms).map((objective) => excludedBy(market, terms, objective, relaxations));
-  return { excludes, relaxations, text: textOf(market, excludes, relaxations) };
+  return { excludes, relaxations, text: textOf(market, terms, excludes, relaxations) };
 }
 
 /** What is asked of disruptions that happen to no candidate: then nothing can be advised, whatever else gives. */
@@ -61,10 +64,18 @@ const absences = ({ candidates }: Market, terms: Terms): string[] =>
 const timesAsked = ({ objectives }: Terms, objective: ObjectiveName): OneTime[] =>
   objectiveNamed(objective).gives.to === "search" ? timesIn(objectives[objective] as AskedTime) : [];
 
-function textOf(market: Market, excludes: Obstacle["excludes"], relaxations: Obstacle["relaxations"]): string {
+function textOf(
+  market: Market,
+  terms: Terms,
+  excludes: Obstacle["excludes"],
+  relaxations: Obstacle["relaxations"],
+): string {
   const all = market.candidates.length;
   const worst = [...excludes].sort((a, b) => b.candidates - a.candidates)[0];
-  const floor = worst?.objective === "availability" && worst.candidates === all ? floorText(market) : "";
+  const floor =
+    worst?.objective === "availability" && worst.candidates === all
+      ? (explainEnvironmentLimit(market, terms) ?? floorText(withEveryVariant(market)))
+      : "";
   const most = worst ? `${label(worst.objective)} alone ${excluding(worst, all)}${floor}` : "";
   const [nearest] = relaxations;
   return nearest ? `${most}; the nearest way out: ${nearest.text}` : `${most}; no way out was found`;
@@ -100,8 +111,14 @@ function excludedBy(
 ): Obstacle["excludes"][number] {
   const alone = only(terms, objective);
   const out = candidates
+    .map((candidate) => choosePractices(gauge, candidate, alone))
     .map((candidate) =>
-      judge(gauge, candidate, alone, ways.some(({ to }) => to === candidate.id) ? "thorough" : "short"),
+      judge(
+        gauge,
+        candidate,
+        alone,
+        ways.some(({ to }) => listVariants(findCluster(candidate)).some(({ id }) => id === to)) ? "thorough" : "short",
+      ),
     )
     .filter(({ feasible }) => !feasible);
   const unclear = out.filter((judgement) => judgement.unclear).length;
@@ -137,7 +154,7 @@ const SAME = 1.01;
 function reached(market: Market, terms: Terms, objective: ObjectiveName, gives: Reach<unknown>): Giving | null {
   const free = without(terms, objective);
   const asked = terms.objectives[objective];
-  const ways = market.candidates.map((candidate) => {
+  const ways = withEveryVariant(market).candidates.map((candidate) => {
     const known = knownOf(market.gauge, candidate, "short");
     return { candidate, known, reach: gives.reach(known) };
   });
@@ -182,7 +199,8 @@ function longerTime(
   if (!best || !found) return null;
   // Other settings may keep a shorter one. Where years have to be simulated for that, they are tried on this candidate alone.
   const isKept = (seconds: number) => cheapest(market, at(terms, seconds), "short") !== null;
-  const set = market.asked && withAllSettings(market.asked, best.candidate, at(terms, found.at));
+  const cluster = market.asked && withAllSettings(market.asked, findCluster(best.candidate), at(terms, found.at));
+  const set = cluster && withPractices(cluster, best.candidate.practices);
   const shorter =
     objectiveNamed(objective).by === "figures"
       ? shortest(isKept, asked, found.at)

@@ -26,5 +26,11 @@ export const VARIED: readonly Varied[] = [
     keptBy: "`constraints.repairContracts`, `prices`",
   },
   ...[whereNodesStand, howCopied, whoDecides, whatIsRestarted, onWhichPlatform, howOftenSaved],
+  {
+    varies:
+      "in an environment, the team's practices: canary releases, faster rollback, on-call, overload protection, dependency fallbacks",
+    costs: "`staffHour`; see [practices](#practices-against-hardware)",
+    keptBy: "`constraints.newPractices: false`",
+  },
   ...SETTINGS.map(({ varies, costs }) => ({ varies, costs, keptBy: "`constraints.settings: false`" })),
 ];

@@ -14,9 +14,9 @@ export function planOf(text: string, overrides: Overrides = {}): PlanResult {
   return found;
 }
 
-/** The plan for a text that must be right, made anew. */
+/** The plan for a text that must be right, made anew: without an environment or safeguards, unless the overrides name one. */
 export function freshPlanOf(text: string, overrides: Overrides = {}): PlanResult {
-  const found = plan({ text, fileName: "x.yaml", catalogue, overrides });
+  const found = plan({ text, fileName: "x.yaml", catalogue, overrides: { environment: "none", ...overrides } });
   if ("problems" in found) throw new Error(found.problems.map(formatProblem).join("\n"));
   return found;
 }

@@ -68,6 +68,10 @@ const FIELDS: Readonly<Record<string, NeedFlag>> = {
     field: "needs.constraints.settings",
     describe: "false: backups, drills, timeouts and who declares a loss stay as they are",
   },
+  "new-practices": {
+    field: "needs.constraints.newPractices",
+    describe: "false: do not recommend canary releases, on-call or other practices",
+  },
   waive: {
     field: "needs.safeguards.waive",
     describe: "safeguards to go without, at a named risk: fencing,storage,backup",

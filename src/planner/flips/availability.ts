@@ -1,6 +1,6 @@
 import { exactly } from "../../kernel/estimators/estimates.js";
 import { share } from "../../notation/words/numbers.js";
-import { cheapest, insteadText, type Market, priced } from "../market/search.js";
+import { cheapest, insteadText, type Market, priced, withEveryVariant } from "../market/search.js";
 import { type Judgement, judge, type Terms } from "../measure/judge.js";
 import { cautious } from "../measure/measure.js";
 import type { Flip } from "../planResult.js";
@@ -16,7 +16,7 @@ export function availabilityFlips(market: Market, chosen: Judgement, terms: Term
   if (availability === undefined) return [];
   const own = cautious(priced(market, chosen.candidate, terms).total);
   const free = asking(terms, 0);
-  const cheaper = market.candidates.filter(
+  const cheaper = withEveryVariant(market).candidates.filter(
     (candidate) => candidate.infrastructure < own && cautious(priced(market, candidate, terms).total) < own,
   );
   const enough = cheaper
@@ -52,7 +52,7 @@ function flipAt(
   const next = adviceAt(far);
   if (next?.id === candidate.id || adviceAt(near)?.id !== candidate.id) return null;
   const value = 1 - unavailability;
-  const then = insteadText(market, next);
+  const then = insteadText(market, next, candidate);
   const asked = share(exactly(value));
   const untold =
     unavailability / far < BEYOND * BEYOND

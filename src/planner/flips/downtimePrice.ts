@@ -1,7 +1,8 @@
 import { DAILY, HOURLY, moneyPer, type Period, YEARLY } from "../../objectives/moneyPer.js";
+import { findCluster } from "../environment/cluster.js";
 import type { Candidate } from "../market/candidates.js";
-import { nameOf } from "../market/names.js";
-import { cheapest, type Market, priced } from "../market/search.js";
+import { nameBeside } from "../market/names.js";
+import { cheapest, type Market, priced, withEveryVariant } from "../market/search.js";
 import { judge, type Terms } from "../measure/judge.js";
 import { secondsPaid } from "../measure/measure.js";
 import type { Flip } from "../planResult.js";
@@ -64,10 +65,12 @@ function crossingsOf(market: Market, chosen: Candidate, terms: Terms): Crossing[
     };
   };
   const own = line(chosen);
-  return market.candidates.flatMap((other) => {
+  return withEveryVariant(market).candidates.flatMap((other) => {
     const { fixed, down, low, high } = line(other);
     // Two lines whose slopes cannot be told apart cross nowhere in particular.
-    if (low <= own.high && own.low <= high) return [];
+    // Variants of one cluster share its error.
+    const isAlike = findCluster(other) === findCluster(chosen) ? down === own.down : low <= own.high && own.low <= high;
+    if (isAlike) return [];
     return [{ other, at: (fixed - own.fixed) / (own.down - down), steeper: down > own.down }];
   });
 }
@@ -87,7 +90,7 @@ function confirmed(
   if (adviceAt(at * near) !== chosen.id || adviceAt(at * far) !== other.id) return null;
   const { prices, downtimeCost: cost } = chosen.scenario;
   const price = `${priceText(at, prices.currency, chosen.askedBy.downtimeCost)}${cost?.profile ? " on average over all hours" : ""}${cost?.later ? " at first, and later in proportion" : ""}`;
-  const text = `downtime ${direction === "above" ? "costs more" : "costs less"} than ${price}: then ${nameOf(other)}`;
+  const text = `downtime ${direction === "above" ? "costs more" : "costs less"} than ${price}: then ${nameBeside(other, chosen)}`;
   return { input: "downtimeCost", direction, value: at, surelyAt: at * far, to: other.id, text };
 }
 

@@ -27,7 +27,7 @@ function flipOf(list: string, market: Market, chosen: Candidate, terms: Terms): 
   const value = amount * priceAt(found.below ?? 1);
   const costs = `${sum(value, prices.currency)}${unit === "money/year" ? " a year" : ""}`;
   const to = advisedAt(found.at);
-  const text = `${machine === "server" ? "a server" : "an instance"} costs ${isOwn ? "more" : "less"} than ${costs}: then ${insteadText(market, to)}`;
+  const text = `${machine === "server" ? "a server" : "an instance"} costs ${isOwn ? "more" : "less"} than ${costs}: then ${insteadText(market, to, chosen)}`;
   const direction = isOwn ? "above" : "below";
   return { input: `${machine}Price`, direction, value, surelyAt: amount * priceAt(found.at), to: to?.id ?? null, text };
 }

@@ -4,6 +4,8 @@ import { stretched } from "../../kernel/laws/made/stretched.js";
 import { resultsOf, task } from "../../kernel/tasks/task.js";
 import { formatDuration } from "../../notation/units/duration.js";
 import { formatShare } from "../../notation/units/share.js";
+import { findCluster } from "../environment/cluster.js";
+import { boundTotalCost } from "../environment/variants.js";
 import type { Candidate } from "../market/candidates.js";
 import { cheapest, insteadText, inTheWayOf, type Market, priced } from "../market/search.js";
 import type { Judgement, Terms } from "../measure/judge.js";
@@ -93,9 +95,14 @@ export function modelFlips(market: Market, judgements: readonly Judgement[], ter
   if (chosen!.measured.method !== "exact" || isTimed || judgements.some(isSeen)) return [];
   const isSolved = (one: Candidate) => market.gauge.measure(one).method === "exact";
   const solved = { candidates: market.candidates.filter(isSolved), isShortlist: market.isShortlist === true };
-  const unsolved = market.candidates.filter((one) => !isSolved(one)).map(({ infrastructure }) => infrastructure);
+  const unsolved = market.candidates.filter((one) => !isSolved(one)).map((one) => boundTotalCost(one, terms));
   const search = { market: solved, chosen: chosen!.candidate, terms, rivals: Math.min(...unsolved) };
-  return [...resultsOf(LEVERS.flatMap((_, i) => [flipBy(search, i, FURTHEST), flipBy(search, i, 1 / FURTHEST)]))];
+  // In an environment, the zone of a cluster that is not spread out fails outside the model, where no lever moves it.
+  const isMovable = (lever: Lever): boolean => lever !== places || !chosen!.candidate.exposure;
+  const searches = LEVERS.flatMap((lever, i) =>
+    isMovable(lever) ? [flipBy(search, i, FURTHEST), flipBy(search, i, 1 / FURTHEST)] : [],
+  );
+  return [...resultsOf(searches)];
 }
 
 interface Search {
@@ -124,11 +131,10 @@ function flipOf(lever: Lever, search: Search, end: number): Flip | null {
   const next = cheapest(then, terms, "thorough")?.candidate;
   if (next?.id === chosen.id) return null;
   if ((next ? priced(then, next, terms).total.high : Number.POSITIVE_INFINITY) > rivals) return null;
-  const to = market.candidates.find(({ id }) => id === next?.id);
   const direction = end > 1 ? "above" : "below";
   const value = now * Math.sqrt(near * far);
-  const text = `${lever.says(value, direction)}: then ${insteadText(market, to)}`;
-  return { input: lever.input, direction, value, surelyAt: now * beyond, to: to?.id ?? null, text };
+  const text = `${lever.says(value, direction)}: then ${insteadText(market, next, chosen)}`;
+  return { input: lever.input, direction, value, surelyAt: now * beyond, to: next?.id ?? null, text };
 }
 
 /**
@@ -137,8 +143,8 @@ function flipOf(lever: Lever, search: Search, end: number): Flip | null {
  */
 function bracketOf(lever: Lever, { market: { candidates }, chosen, terms }: Search, end: number) {
   const inTheWay = (among: readonly Candidate[], factor: number) =>
-    inTheWayOf(moved(lever, among, chosen, factor), chosen.id, terms);
-  const seen = [chosen.id];
+    inTheWayOf(moved(lever, among, chosen, factor), chosen, terms);
+  const seen = [findCluster(chosen).id];
   let near = end;
   let far = end;
   while (near !== 1) {

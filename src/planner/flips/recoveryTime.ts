@@ -2,7 +2,17 @@ import { formatDuration } from "../../notation/units/duration.js";
 import { roundedDown, roundedUp } from "../../notation/units/rounded.js";
 import type { Candidate } from "../market/candidates.js";
 import { nameOf } from "../market/names.js";
-import { advisedAt, insteadText, LONGEST, type Market, priced, SHORTEST, shortest, withRto } from "../market/search.js";
+import {
+  advisedAt,
+  insteadText,
+  LONGEST,
+  type Market,
+  priced,
+  SHORTEST,
+  shortest,
+  withBestPractices,
+  withRto,
+} from "../market/search.js";
 import { judge, type Terms } from "../measure/judge.js";
 import type { Effort } from "../measure/known.js";
 import type { Flip } from "../planResult.js";
@@ -30,7 +40,7 @@ function shorterRto(market: Market, chosen: Candidate, terms: Terms, rto: number
   const missed = shortest(isPossible, SHORTEST, found.at)?.below ?? SHORTEST;
   const surelyAt = roundedDown(Math.min(missed, value / BEYOND));
   const next = advisedAt(market, terms, surelyAt);
-  const text = `the RTO is below ${about(value, surelyAt)}: then ${insteadText(market, next)}`;
+  const text = `the RTO is below ${about(value, surelyAt)}: then ${insteadText(market, next, chosen)}`;
   return { input: "rto", direction: "below", value, surelyAt, to: next?.id ?? null, text };
 }
 
@@ -44,7 +54,7 @@ function about(value: number, surelyAt: number): string {
 
 function anyRto(market: Market, chosen: Candidate, next: Candidate | undefined): Flip | null {
   if (next?.id === chosen.id) return null;
-  const text = `a recovery time is asked at all, were it months: then ${insteadText(market, next)}`;
+  const text = `a recovery time is asked at all, were it months: then ${insteadText(market, next, chosen)}`;
   return { input: "rto", direction: "below", value: null, surelyAt: null, to: next?.id ?? null, text };
 }
 
@@ -53,7 +63,7 @@ function longerRto(market: Market, chosen: Candidate, terms: Terms, rto: number 
   if (rto === undefined) return null;
   const own = priced(market, chosen, terms).total;
   let enough: number | null = null;
-  for (const candidate of market.candidates) {
+  for (const candidate of withBestPractices(market, terms)) {
     if (priced(market, candidate, terms).total.low >= own.low || candidate.id === chosen.id) continue;
     const keeps = (seconds: number) => judge(market.gauge, candidate, withRto(terms, seconds), "thorough").feasible;
     enough = shortest(keeps, rto, enough ?? LONGEST)?.at ?? enough;

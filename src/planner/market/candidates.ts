@@ -4,7 +4,7 @@ import { ARCHITECTURES, architectureNamed } from "../../architectures/registry.j
 import { neededAtMost } from "../../cluster/demands/loadPeriods.js";
 import { isClusterModel } from "../../cluster/model.js";
 import { sitesWithNodes } from "../../cluster/site/sitesSpec.js";
-import { doesOneJob } from "../../cluster/traits.js";
+import { doesOneJob, spansSites } from "../../cluster/traits.js";
 import { periodOf } from "../../objectives/moneyPer.js";
 import type { Purchase } from "../../objectives/objective.js";
 import { contractsOf, listOf, priceListName } from "../../scenario/prices/prices.js";
@@ -13,6 +13,10 @@ import type { Scenario } from "../../scenario/scenario.js";
 import { designOf } from "../../study/answer.js";
 import { infrastructureLines } from "../../study/cost.js";
 import { block, type Document } from "../document.js";
+import { findSpreadKind } from "../environment/assumeEnvironment.js";
+import { describeExposure } from "../environment/describeExposure.js";
+import type { Exposure } from "../environment/exposure.js";
+import { describeZonesOfSites } from "../environment/surroundings.js";
 import { underLoadOf } from "../measure/underLoad.js";
 import type { CandidateName, UnderLoad } from "../planResult.js";
 import { type Asked, scenarioWith } from "../question.js";
@@ -23,7 +27,7 @@ import { explainUnsafe, isUnsafe } from "../safeguards/unsafe.js";
 import { arbiters } from "../ways/arbiters.js";
 import { checkpoints } from "../ways/checkpoints.js";
 import { copies } from "../ways/copies.js";
-import { FAR, placements } from "../ways/places.js";
+import { FAR, placements, placesOf } from "../ways/places.js";
 import { platforms } from "../ways/platforms.js";
 import { restarts } from "../ways/restarts.js";
 import { AS_IT_IS, both, crossed, type Way } from "../ways/way.js";
@@ -51,6 +55,12 @@ export interface Candidate extends CandidateName {
   /** The same as one would have it anyway, and what was set on it; absent: nothing was. */
   readonly plain?: Candidate;
   readonly set?: Way;
+  /** The outages from outside its cluster; absent if the plan counts none. `scenario` and `design` are without them. */
+  readonly exposure?: Exposure;
+  /** True if the plan has spread its nodes over the zones or racks of the environment. */
+  readonly isSpread?: boolean;
+  /** Once its practices are chosen, the same candidate before that. */
+  readonly cluster?: Candidate;
 }
 
 /** An architecture, or some ways to have it, that are not considered, and why. */
@@ -239,7 +249,8 @@ function candidateOf(
   alreadyAdded: readonly Safeguard[] = [],
 ): Candidate | string {
   const { name } = architecture;
-  const chosen = { ...way.changes, ...contract.changes, architecture: name, nodes };
+  const zones = describeZonesOfSites(asked, architecture, nodes, way.changes);
+  const chosen = { ...way.changes, ...zones, ...contract.changes, architecture: name, nodes };
   const { changes, added } = addSafeguards(asked, architecture, nodes, chosen);
   const parsed = scenarioWith(asked, changes);
   if ("problems" in parsed) return parsed.problems[0]?.message ?? "cannot be read";
@@ -255,6 +266,10 @@ function candidateOf(
   if (times * nodes > most) return `${times * nodes} nodes are more than the ${most} allowed`;
   const unsafe = explainUnsafe(scenario);
   if (unsafe) return unsafe;
+  const exposure = describeExposure(asked, changes, scenario);
+  const [domain] = placesOf(asked) === 0 && !spansSites(architecture) ? (scenario.spec.sites ?? []) : [];
+  if (domain && exposure?.name && domain.kind !== findSpreadKind(exposure.name))
+    return `a ${exposure.name} environment has no ${domain.kind}s to choose from`;
   const lines = infrastructureLines(scenario, design);
   const infrastructure = times * lines.reduce((sum, { perYear }) => sum + perYear, 0);
   const words = [contract.words, way.words].filter((text) => text !== null);
@@ -274,6 +289,7 @@ function candidateOf(
     roundTrip: way.roundTrip ?? roundTripOf(asked, architecture, scenario),
     underLoad: underLoadOf(scenario, design),
     safeguards: listSafeguards(scenario, design, [...added, ...alreadyAdded]),
+    ...(exposure && { exposure, practices: [], isSpread: domain !== undefined }),
   };
 }
 

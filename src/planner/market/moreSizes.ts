@@ -1,6 +1,8 @@
 import { architectureNamed } from "../../architectures/registry.js";
 import { YEAR } from "../../notation/units/duration.js";
 import { priceNode } from "../../study/cost.js";
+import { findCluster } from "../environment/cluster.js";
+import { boundTotalCost, priceWithoutFailures } from "../environment/variants.js";
 import { type Judgement, misfits, priceOf, type Terms } from "../measure/judge.js";
 import { cautious, secondsDown } from "../measure/measure.js";
 import { type Asked, MAX_NODES } from "../question.js";
@@ -36,15 +38,16 @@ export function findMoreSizes(
     if (isPairOfSites(asked, architecture)) return [];
     const sizes = considered.filter((one) => family(one) === name).map(({ nodes }) => nodes);
     const step = architecture.majorityDecides ? 2 : 1;
-    const { nodes, copies, infrastructure } = candidate;
+    const { nodes, copies } = candidate;
+    const floor = boundTotalCost(findCluster(candidate), terms);
     const nodePrice = copies * priceNode(candidate.scenario);
     const smallest = Math.min(...sizes);
     const above = Math.min(nodes + 2 * Math.max(step, nodes - smallest), ...sizes.filter((size) => size > nodes));
     const below = Math.max(smallest, ...sizes.filter((size) => size < nodes));
-    const goesUp = infrastructure + step * nodePrice < toBeat && mayGain(leader, terms, step * nodePrice);
+    const goesUp = floor + step * nodePrice < toBeat && mayGain(leader, terms, step * nodePrice);
     // Fewer nodes would not outlive the loss of a failure domain.
     const places = afterALoss(asked, architecture).find((size) => size.nodes === nodes)?.places;
-    const goesDown = leader.feasible && places === undefined && infrastructure - (nodes - below) * nodePrice < toBeat;
+    const goesDown = leader.feasible && places === undefined && floor - (nodes - below) * nodePrice < toBeat;
     const halfway = (other: number): number => nodes + step * Math.trunc((other - nodes) / (2 * step));
     const next = [
       ...(goesUp ? [nodes + step, halfway(above)] : []),
@@ -75,20 +78,24 @@ function findLeader(judged: readonly Judgement[], terms: Terms): Judgement | und
   if (feasible) return feasible;
   const affordable = judged.filter(({ candidate }) => misfits(candidate, terms).length === 0);
   const least = Math.min(...affordable.map(({ measured }) => secondsDown(measured)));
+  // Nodes do nothing about the environment's share, so progress is measured on the cluster's.
+  const outside = ({ measured }: Judgement): number =>
+    secondsDown(measured) - secondsDown(measured.cluster ?? measured);
   return affordable
-    .filter(({ measured }) => secondsDown(measured) <= PROGRESS * least)
+    .filter((one) => secondsDown(one.measured) - outside(one) <= PROGRESS * (least - outside(one)))
     .sort((a, b) => a.candidate.nodes - b.candidate.nodes)[0];
 }
 
 /** Would it pay for more nodes, or meet the availability that it misses, if it never had to wait for a node? */
 function mayGain(judgement: Judgement, terms: Terms, price: number): boolean {
   const { candidate, measured, feasible, misses } = judgement;
-  const down = secondsDown(measured);
-  const phases = Object.values(measured.phases).reduce((sum, { mean }) => sum + (mean ?? 0), 0);
-  const waiting = (measured.phases.capacityLost?.mean ?? 0) + (measured.phases.overload?.mean ?? 0);
+  const cluster = measured.cluster ?? measured;
+  const phases = Object.values(cluster.phases).reduce((sum, { mean }) => sum + (mean ?? 0), 0);
+  const waiting = (cluster.phases.capacityLost?.mean ?? 0) + (cluster.phases.overload?.mean ?? 0);
   const avoidable = waiting > 0 ? waiting / phases : 0;
-  if (feasible) return avoidable * (totalCost(judgement, terms) - candidate.infrastructure) > price;
+  if (feasible) return avoidable * (totalCost(judgement, terms) - priceWithoutFailures(candidate, terms)) > price;
   const { availability = 1 } = terms.objectives;
   const isOnlyDowntime = misses.every(({ objective }) => objective === "availability");
-  return isOnlyDowntime && avoidable > 0 && (1 - avoidable) * down < (1 - availability) * YEAR;
+  const left = secondsDown(measured) - avoidable * secondsDown(cluster);
+  return isOnlyDowntime && avoidable > 0 && left < (1 - availability) * YEAR;
 }

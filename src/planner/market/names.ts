@@ -1,7 +1,28 @@
+import { formatPractices } from "../environment/practices.js";
 import type { CandidateName } from "../planResult.js";
 
 /** A candidate in words: "5 × active-passive with 2 nodes each, contract four-hour". */
-export function nameOf({ architecture, nodes, copies, repairContract, settings }: CandidateName): string {
+export function nameOf(candidate: CandidateName): string {
+  const { practices = [] } = candidate;
+  const adopted = practices.length > MAX_NAMED ? `${practices.length} practices` : formatPractices(practices);
+  return practices.length === 0 ? nameCluster(candidate) : `${nameCluster(candidate)}, plus ${adopted}`;
+}
+
+/** More practices than this are counted, not named. */
+const MAX_NAMED = 2;
+
+/** Names a candidate beside another one. If only their practices differ, it names just the difference. */
+export function nameBeside(candidate: CandidateName, other: CandidateName): string {
+  const [own = [], others = []] = [candidate.practices, other.practices];
+  const added = own.filter((name) => !others.includes(name));
+  const dropped = others.filter((name) => !own.includes(name));
+  if (added.length + dropped.length === 0 || nameCluster(candidate) !== nameCluster(other)) return nameOf(candidate);
+  if (added.length === 0) return `the same cluster without ${formatPractices(dropped)}`;
+  return `the same cluster with ${formatPractices(added)}${dropped.length > 0 ? ` instead of ${formatPractices(dropped)}` : ""}`;
+}
+
+/** A candidate in words, without its practices. */
+export function nameCluster({ architecture, nodes, copies, repairContract, settings }: CandidateName): string {
   const count = `${nodes} node${nodes === 1 ? "" : "s"}`;
   const what = copies > 1 ? `${copies} × ${architecture} of ${count}` : `${architecture} of ${count}`;
   const more = [settings, repairContract === null ? null : `${repairContract} repair`];

@@ -1,10 +1,12 @@
+import { findCluster } from "../environment/cluster.js";
+import { boundTotalCost, choosePractices, listVariants } from "../environment/variants.js";
 import { type Judgement, judge, misfits, type Price, priceOf, type Terms } from "../measure/judge.js";
 import type { Effort } from "../measure/known.js";
 import { cautious, type Gauge } from "../measure/measure.js";
 import type { Asked } from "../question.js";
 import { bettered } from "../settings/bettered.js";
 import type { Candidate } from "./candidates.js";
-import { nameOf } from "./names.js";
+import { nameBeside } from "./names.js";
 
 /** Candidates on the market and the gauge to look at them with. */
 export interface Market {
@@ -16,9 +18,23 @@ export interface Market {
   readonly asked?: Asked | undefined;
 }
 
-/** What is advised instead, in words. */
-export function insteadText({ isShortlist }: Pick<Market, "isShortlist">, next: Candidate | undefined): string {
-  if (next) return nameOf(next);
+/** Each cluster of a market with the practices that are best for it under the terms. */
+export const withBestPractices = ({ candidates, gauge }: Market, terms: Terms): Candidate[] =>
+  candidates.map((one) => choosePractices(gauge, one, terms));
+
+/** The market in which each cluster is listed once for every set of practices that could be the best. */
+export const withEveryVariant = (market: Market): Market => ({
+  ...market,
+  candidates: market.candidates.flatMap(listVariants),
+});
+
+/** What is advised instead of `chosen`, in words. */
+export function insteadText(
+  { isShortlist }: Pick<Market, "isShortlist">,
+  next: Candidate | undefined,
+  chosen: Candidate,
+): string {
+  if (next) return nameBeside(next, chosen);
   return `${isShortlist ? "none of those shown" : "nothing considered"} surely would`;
 }
 
@@ -37,15 +53,17 @@ interface Ranked {
 
 /**
  * Cheapest in total first; of equals the one that is less down, then the simpler one. What costs more to have than others come to
- * with all their outages is not measured before its turn.
+ * with all their outages is not measured before its turn. Each comes with the practices that are best for it.
  */
 export function* byTotal({ candidates, gauge }: Market, terms: Terms): Generator<Candidate> {
-  const waiting = candidates.map((candidate, i) => ({ candidate, i }));
-  waiting.sort((a, b) => a.candidate.infrastructure - b.candidate.infrastructure || a.i - b.i);
+  const waiting = candidates.map((candidate, i) => ({ candidate, i, floor: boundTotalCost(candidate, terms) }));
+  waiting.sort((a, b) => a.floor - b.floor || a.i - b.i);
   const ranked: Ranked[] = [];
-  for (const { candidate, i } of waiting) {
-    while (ranked[0] && ranked[0].total < candidate.infrastructure) yield ranked.shift()!.candidate;
-    const measured = gauge.measure(candidate, () => waiting.map((one) => one.candidate));
+  for (const { candidate: cluster, i, floor } of waiting) {
+    while (ranked[0] && ranked[0].total < floor) yield ranked.shift()!.candidate;
+    gauge.measure(cluster, () => waiting.map((one) => one.candidate));
+    const candidate = choosePractices(gauge, cluster, terms);
+    const measured = gauge.measure(candidate);
     const total = cautious(priceOf(candidate, measured, terms).total);
     ranked.push({ candidate, i, total, down: cautious(measured.unavailability) });
     ranked.sort((a, b) => a.total - b.total || a.down - b.down || a.i - b.i);
@@ -63,13 +81,14 @@ function cheapestAsItIs(market: Market, terms: Terms, effort: Effort): Judgement
   return null;
 }
 
-/** What keeps one from being that, at a short look: a cheaper one that does, or itself, as it does not. Undefined where nothing does. */
-export function inTheWayOf(market: Market, id: string, terms: Terms): string | undefined {
+/** What keeps one from being that, at a short look: a cheaper one that does, or itself, as it does not. Returns the id of its cluster, or undefined where nothing does. */
+export function inTheWayOf(market: Market, chosen: Candidate, terms: Terms): string | undefined {
+  const own = findCluster(chosen).id;
   for (const { candidate, feasible } of inTurn(market, terms, "short")) {
-    if (candidate.id === id) return feasible ? undefined : id;
-    if (feasible) return candidate.id;
+    if (candidate.id === chosen.id) return feasible ? undefined : own;
+    if (feasible) return findCluster(candidate).id;
   }
-  return id;
+  return own;
 }
 
 function* inTurn(market: Market, terms: Terms, effort: Effort): Generator<Judgement> {

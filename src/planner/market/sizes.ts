@@ -4,8 +4,7 @@ import type { Scenario } from "../../scenario/scenario.js";
 import { nodesForZoneLoss } from "../capacity/kOfN.js";
 import { quickEnough } from "../measure/underLoad.js";
 import { type Asked, MAX_NODES } from "../question.js";
-import { mostSites } from "../ways/mostSites.js";
-import { MOST_PLACES, placesOf } from "../ways/places.js";
+import { countSpreadDomains, MOST_PLACES } from "../ways/places.js";
 import { isPairOfSites } from "./barred.js";
 import { estimateSpares, type NodePool, type SpareRange } from "./spares.js";
 import { hostsSeveral, sharesOneService } from "./usualServices.js";
@@ -94,7 +93,7 @@ export function afterALoss(asked: Asked, architecture: Architecture): Size[] {
   const need = Math.ceil(needed);
   const shares = architecture.sharesLoad || servesEverywhere(architecture) || architecture.placesPods;
   if (!(failsInParts || (shares && sharesOneService(architecture, asked.base))) || need < 2) return [];
-  const most = Math.min(placesOf(asked), mostSites(asked, architecture).most);
+  const most = countSpreadDomains(asked, architecture);
   return Array.from({ length: Math.max(0, most - 1) }, (_, i) => i + 2)
     .map((places) => ({ nodes: nodesForZoneLoss(need, places), places }))
     .filter(({ nodes, places }) => places <= MOST_PLACES || nodes < nodesForZoneLoss(need, places - 1));

@@ -1,11 +1,16 @@
+import { remembered } from "../../kernel/remembered.js";
 import type { Progress } from "../../study/method/ask.js";
+import { boundTotalCost, priceEnvironment } from "../environment/variants.js";
 import { judge, type Terms } from "../measure/judge.js";
+import type { Candidate } from "./candidates.js";
 import { bestSoFar } from "./names.js";
 import { byTotal, type Market, priced } from "./search.js";
 
 /** So many candidates are simulated in a few seconds; a large one counts once for so many of its nodes, up to a third of them. */
 const SIMULATED = 10;
 const NODES = 12;
+/** In an environment fewer are enough: the table of measures says what more zones and more nodes buy. */
+const SIMULATED_IN_ENVIRONMENT = 4;
 /** Of those that cannot be the advice so many are looked at in any case: they tell what more money buys. */
 const DEARER = 2;
 /** What costs more by less than a hundredth may be a tie. */
@@ -19,15 +24,19 @@ export function worthALook(market: Market, terms: Terms, progress: Progress): Ma
   const { candidates, gauge } = market;
   const best = firstThatDoes(market, terms, progress);
   if (!best) return market;
-  const most = TIE * priced(market, best, terms).total.high;
+  const { high } = priced(market, best, terms).total;
+  // The cost of the environment and of practices is no reason for a wider tie.
+  const most = TIE * high - (TIE - 1) * priceEnvironment(best, terms);
+  const enough = best.exposure ? SIMULATED_IN_ENVIRONMENT : SIMULATED;
   let simulated = 0;
   let dearer = 0;
-  const byPrice = candidates.toSorted((a, b) => a.infrastructure - b.infrastructure);
+  const floor = remembered((one: Candidate) => boundTotalCost(one, terms));
+  const byPrice = candidates.toSorted((a, b) => floor(a) - floor(b));
   for (const [i, one] of byPrice.entries()) {
     progress(i, candidates.length, () => bestSoFar(best));
-    if (simulated >= SIMULATED && dearer >= DEARER)
+    if (simulated >= enough && dearer >= DEARER)
       return { ...market, candidates: candidates.filter((other) => byPrice.indexOf(other) < i), isShortlist: true };
-    if (one.infrastructure > most) dearer++;
+    if (floor(one) > most) dearer++;
     if (gauge.measure(one, () => byPrice).method !== "exact")
       simulated += Math.min(Math.ceil(one.nodes / NODES), SIMULATED / 3);
   }

@@ -21,7 +21,9 @@ const LOOKS: Readonly<Record<Effort, number>> = { short: 2, thorough: MOST_LOOKS
 /** All that objectives may ask of a candidate; single years are simulated once one does. */
 export function knownOf(gauge: Gauge, candidate: Candidate, effort: Effort): Known {
   const measured = gauge.measure(candidate);
-  const { incidents, dataLosses, splits, unavailability, figures, approximated } = measured;
+  const { incidents, dataLosses, splits, figures, approximated } = measured;
+  // An RTO covers the failures of the cluster itself.
+  const { unavailability } = measured.cluster ?? measured;
   const { design, scenario } = candidate;
   const looks = LOOKS[effort];
 

@@ -1,47 +1,26 @@
-import type { Estimate, Method, Result } from "../../answers/result.js";
+import type { Estimate } from "../../answers/result.js";
 import { dearer, credits as paidBack } from "../../figures/charges.js";
 import { approximates } from "../../figures/exact.js";
 import type { Figures } from "../../figures/figures.js";
 import type { Sample } from "../../figures/sample.js";
 import { workFigures } from "../../figures/workFigures.js";
 import { complement, times } from "../../kernel/estimators/estimates.js";
+import { remembered } from "../../kernel/remembered.js";
 import type { OneTime } from "../../objectives/byClass.js";
 import type { Compliance } from "../../objectives/verdict.js";
 import { YEAR } from "../../readings/simulate/observers/observation.js";
 import { firstPrice } from "../../scenario/prices/growingCost.js";
 import { estimatePaidShare, outageCosts } from "../../study/outageCost.js";
 import { warningsOf } from "../../study/warnings.js";
+import { findCluster } from "../environment/cluster.js";
+import type { PracticeSet } from "../environment/exposure.js";
 import type { Candidate } from "../market/candidates.js";
+import { addEnvironment, drawEnvironmentYears, modelEnvironment } from "./inEnvironment.js";
+import type { Measured } from "./measured.js";
 import { Solver } from "./solver.js";
-import { AVAILABILITY_LOOK, type BadYear, MOST_LOOKS, type Years } from "./years.js";
+import { AVAILABILITY_LOOK, type BadYear, MOST_LOOKS, Years } from "./years.js";
 
-/** What a candidate does, whatever is asked of it. */
-export interface Measured {
-  readonly method: Method;
-  /** Of one service. */
-  readonly unavailability: Estimate;
-  /** The same as it is paid for: a second that costs twice as much as the first one that costs anything counts twice. It includes a job's lost work. */
-  readonly paid: Estimate;
-  /** Of an approximate solution that a simulation has confirmed: the simulation's confidence limits, as multiples of the solution. */
-  readonly confirmedWithin?: Omit<Estimate, "mean">;
-  /** All that was found, as objectives see it: with service hours, the unavailability is that of those hours. */
-  readonly figures: Figures;
-  /** Money a year that customers are paid back; null where nothing is promised. */
-  readonly credits: Estimate | null;
-  /** Incidents a year in which one copy loses data, by kind. */
-  readonly incidents: Figures["incidents"];
-  readonly dataLosses: Figures["dataLosses"];
-  /** How often two write at once, a year; unknown where nobody can lose touch in the model. */
-  readonly splits: Estimate;
-  /** Seconds of its downtime a year by what began it. */
-  readonly origins: Figures["downtimeByOrigin"];
-  /** The same by what it waits for. */
-  readonly phases: Figures["downtimeByPhase"];
-  /** True when the exact reading had to replace laws. */
-  readonly approximated: boolean;
-  /** What people get wrong, under the objectives of the question. */
-  readonly warnings: Result["warnings"];
-}
+export type { Measured };
 
 /** Looks at candidates; what it has once seen it remembers. Whether one is solved may depend on those before it (`Solver`), nothing else does. */
 export interface Gauge {
@@ -77,10 +56,31 @@ export function newGauge(level = LEVEL): Gauge {
   /** Its figures come first: they are of the first years, however many are looked at later. */
   function yearsOf(candidate: Candidate): Years {
     measure(candidate);
-    return solver.yearsOf(candidate);
+    return solver.yearsOf(findCluster(candidate));
   }
 
+  const inEnvironment = remembered((_: Measured) => new Map<PracticeSet, Measured>());
+
   function measure(candidate: Candidate, next?: () => readonly Candidate[]): Measured {
+    const cluster = measureCluster(findCluster(candidate), next && (() => next().map(findCluster)));
+    const set = candidate.exposure?.adopted;
+    if (!set) return cluster;
+    const known = inEnvironment(cluster);
+    if (!known.has(set)) known.set(set, addEnvironment(cluster, candidate, set));
+    return known.get(set)!;
+  }
+
+  const modeled = new Map<string, Years>();
+
+  /** The years in which its work is accounted for: with the environment's outages, which delay it too. */
+  function simulateWork(candidate: Candidate): Years {
+    const { id, exposure } = candidate;
+    if (!exposure) return yearsOf(candidate);
+    if (!modeled.has(id)) modeled.set(id, new Years(modelEnvironment(candidate, exposure.adopted), level));
+    return modeled.get(id)!;
+  }
+
+  function measureCluster(candidate: Candidate, next?: () => readonly Candidate[]): Measured {
     const known = measured.get(candidate.id);
     if (known) return known;
     if (next) solver.foresee([candidate, ...next().filter(({ id }) => !measured.has(id))]);
@@ -120,7 +120,7 @@ export function newGauge(level = LEVEL): Gauge {
   const checked = new Set<string>();
 
   function crossCheck(candidate: Candidate): boolean {
-    const solved = measure(candidate);
+    const solved = measureCluster(candidate);
     const { mean } = solved.unavailability;
     if (!solved.approximated || !mean || checked.has(candidate.id)) return false;
     checked.add(candidate.id);
@@ -137,14 +137,22 @@ export function newGauge(level = LEVEL): Gauge {
 
   return {
     measure,
-    crossCheck,
+    crossCheck: (candidate) => crossCheck(findCluster(candidate)),
     kept: (candidate, time, look, compliance) =>
       typeof compliance === "number"
         ? yearsOf(candidate).keptAfter(time, look, level)
         : yearsOf(candidate).keptIn(time, look, level),
-    work: (candidate, look) => workFigures(yearsOf(candidate).sample(look), level),
-    badYear: (candidate, look) =>
-      candidate.scenario.spec.checkpoints ? null : yearsOf(candidate).badYear(look, candidate.copies, level),
+    work: (candidate, look) => workFigures(simulateWork(candidate).sample(look), level),
+    badYear(candidate, look) {
+      const { scenario, copies, exposure } = candidate;
+      if (scenario.spec.checkpoints) return null;
+      return yearsOf(candidate).badYear(
+        look,
+        copies,
+        level,
+        exposure && drawEnvironmentYears(candidate, exposure.adopted),
+      );
+    },
   };
 }
 

@@ -77,6 +77,17 @@ const simulationOf = task("years", (subject: Subject) => {
 const shapeOf = ({ architecture, nodes, design: { model }, scenario: { spec } }: Candidate): string =>
   [architecture, nodes, spec.need, model.layout.size, ...model.activities.map(({ name }) => name)].join();
 
+/** Does a candidate have the design of another, at least its nodes, and every kind of activity that it has? */
+function isAtLeastAsLarge(one: Candidate, other: Candidate): boolean {
+  const activities = new Set(one.design.model.activities.map(({ name }) => name));
+  return (
+    one.architecture === other.architecture &&
+    one.nodes >= other.nodes &&
+    one.scenario.spec.need === other.scenario.spec.need &&
+    other.design.model.activities.every(({ name }) => activities.has(name))
+  );
+}
+
 /** Do repairs wait for working hours, or maintenance for quiet ones? A Markov chain would end these hours at random moments. */
 const goesByClock = ({ design: { model }, scenario: { spec } }: Candidate): boolean =>
   (isClusterModel(model) && usesCalendar(model.cluster)) || (spec.maintenance ?? []).some((one) => one.inQuietHours);
@@ -92,6 +103,7 @@ const CLOSELY = 0.07;
 export class Solver {
   /** By shape, whether the last chain was small enough. */
   private readonly fits = new Map<string, boolean>();
+  private readonly tooLarge: Candidate[] = [];
   private readonly subjects = new Map<string, Subject>();
   private readonly solving = new Map<string, Begun<Tabled | null>>();
   private readonly simulating = remembered((subject: Subject) => pool.begin(simulationOf(subject)));
@@ -114,6 +126,7 @@ export class Solver {
     if (this.isWorthSolving(candidate)) {
       const found = this.solve(candidate).result();
       this.fits.set(shapeOf(candidate), found !== null);
+      if (!found) this.tooLarge.push(candidate);
       if (found && !lacksPrice(found)) return fromTables(found);
     }
     const { figures, looks } = this.simulate(candidate).result();
@@ -148,6 +161,8 @@ export class Solver {
     )
       return false;
     if ((candidate.scenario.spec.pods?.perNode ?? 1) > MAX_SOLVED_PODS) return false;
+    // An environment doubles the shapes, by spreading each one out, and finding that a chain is too large takes as long as simulating it.
+    if (candidate.exposure && this.tooLarge.some((other) => isAtLeastAsLarge(candidate, other))) return false;
     return this.fits.get(shapeOf(candidate)) !== false;
   }
 

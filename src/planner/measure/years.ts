@@ -86,18 +86,21 @@ export class Years {
   /**
    * What the years of this look come to for so many copies that share nothing: of each, others than of the next. Nineteen years of twenty
    * stay within `down` seconds, averaged over the services, and within `cost` for outages.
+   * @param drawAdded draws what the environment adds to a year of all copies.
    */
-  badYear(look: number, copies: number, level: number): BadYear {
+  badYear(look: number, copies: number, level: number, drawAdded?: () => AddedYear): BadYear {
     const { down, cost } = this.at(look) ?? this.looks.at(-1)!;
     const years = down.length;
-    const at = (values: readonly number[]) => {
+    const added = drawAdded ? Array.from({ length: Math.floor(years / copies) }, drawAdded) : [];
+    const at = (values: readonly number[], figure: keyof AddedYear) => {
       const together = new Durations();
       for (let first = 0; first + copies <= years; first += copies) {
-        together.add(values.slice(first, first + copies).reduce((sum, one) => sum + one) / copies);
+        const own = values.slice(first, first + copies).reduce((sum, one) => sum + one) / copies;
+        together.add(own + (added[first / copies]?.[figure] ?? 0));
       }
       return together.quantileInterval(BAD_YEAR, level);
     };
-    return { down: at(down), cost: at(cost), years };
+    return { down: at(down, "down"), cost: at(cost, "cost"), years };
   }
 
   /** All that was seen, here or by another, once as many years as the given look takes have been. */
@@ -166,6 +169,12 @@ interface Look {
   readonly cost: readonly number[];
   /** Of each incident kind the incidents, and how long those recoveries took that there were. */
   readonly struck: readonly (Struck & { readonly recoveries: readonly DurationBin[] })[];
+}
+
+/** Seconds of downtime in a year, and their cost, from outside the cluster. */
+export interface AddedYear {
+  readonly down: number;
+  readonly cost: number;
 }
 
 /** A year of which one in twenty is worse. */

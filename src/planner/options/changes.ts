@@ -1,3 +1,4 @@
+import { formatPractices } from "../environment/practices.js";
 import type { CandidateName } from "../planResult.js";
 
 type Purchase = Omit<CandidateName, "id">;
@@ -16,14 +17,16 @@ export function changesFrom(now: Purchase, then: Purchase): Changes {
   const isNewDesign = then.architecture !== now.architecture;
   const contracts = [then.repairContract, now.repairContract].flatMap((name) => name ?? []);
   const isNewContract = new Set(contracts).size > 1;
+  const { practices = [] } = then;
   const texts = [
     moreNodes(nodes),
     instead(then.architecture, now.architecture),
     instead(come.join(", "), gone.join(", ")),
     isNewContract ? contracts.join(" repair instead of ") : "",
+    practices.length > 0 ? `adopt ${formatPractices(practices)}` : "",
   ].filter((text) => text !== "");
   const ways = Math.max(gone.length, come.length);
-  return { texts, count: Math.abs(nodes) + Number(isNewDesign) + Number(isNewContract) + ways };
+  return { texts, count: Math.abs(nodes) + Number(isNewDesign) + Number(isNewContract) + ways + practices.length };
 }
 
 function moreNodes(nodes: number): string {

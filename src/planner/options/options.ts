@@ -1,7 +1,8 @@
 import { FIVE_NINES, NO_COMMON_CAUSE } from "../../cluster/node/commonCauseSection.js";
 import { nines } from "../../kernel/estimators/estimates.js";
+import { withPractices } from "../environment/variants.js";
 import type { Candidate } from "../market/candidates.js";
-import { byTotal, LONGEST, type Market, withRto } from "../market/search.js";
+import { byTotal, LONGEST, type Market, withEveryVariant, withRto } from "../market/search.js";
 import type { Today } from "../market/today.js";
 import { heldTo, judge, only, type Terms } from "../measure/judge.js";
 import type { Gauge } from "../measure/measure.js";
@@ -47,7 +48,8 @@ export function optionOf(
   };
 }
 
-function kinds({ market, terms, advice, obstacle, today }: Search): [OptionKind, Candidate | undefined][] {
+function kinds({ market: clusters, terms, advice, obstacle, today }: Search): [OptionKind, Candidate | undefined][] {
+  const market = withEveryVariant(clusters);
   const has = terms.objectives.budget !== undefined;
   return [
     ["cheapest", advice],
@@ -60,7 +62,8 @@ function kinds({ market, terms, advice, obstacle, today }: Search): [OptionKind,
     [
       "today",
       today
-        ? (market.candidates.find(({ id }) => id === today.candidate?.id) ?? today.candidate ?? undefined)
+        ? (market.candidates.find(({ id }) => id === today.candidate?.id) ??
+          (today.candidate ? withPractices(today.candidate) : undefined))
         : undefined,
     ],
   ];

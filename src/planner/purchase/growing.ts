@@ -1,6 +1,8 @@
 import { YEAR } from "../../readings/simulate/observers/observation.js";
 import { needsOver } from "../capacity/needsOver.js";
 import { sparesFor } from "../capacity/sparesFor.js";
+import { findCluster } from "../environment/cluster.js";
+import { withPractices } from "../environment/variants.js";
 import { type Candidate, resized } from "../market/candidates.js";
 import { judge, priceOf, type Terms } from "../measure/judge.js";
 import { cautious, newGauge } from "../measure/measure.js";
@@ -18,13 +20,15 @@ export function growingOf(asked: Asked, advice: Candidate, terms: Terms): Growin
   const needs = demand && load && base.spec.need === undefined ? needsOver(demand, load) : [];
   if (needs.length < 2) return null;
   const [first, last] = [needs[0]!.need, needs.at(-1)!.need];
-  const sites = advice.strategy === "ha+dr" && advice.nodes >= 2 * last ? 2 : 1;
+  const sites = !advice.isSpread && advice.strategy === "ha+dr" && advice.nodes >= 2 * last ? 2 : 1;
   const most = advice.nodes - sites * last;
   /** A design may take a node more than serve: a standby, or another to go on with. */
   const having = (need: number, spares: number): Candidate | null => {
     const nodes = sites * need + spares;
     if (need === last && spares === most) return advice;
-    return resized(asked, advice, need, nodes) ?? resized(asked, advice, need, nodes + 1);
+    const cluster = findCluster(advice);
+    const smaller = resized(asked, cluster, need, nodes) ?? resized(asked, cluster, need, nodes + 1);
+    return smaller && withPractices(smaller, advice.practices);
   };
   const gauge = newGauge();
   const total = (one: Candidate | null) =>

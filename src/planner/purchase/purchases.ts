@@ -1,15 +1,27 @@
 import { YEAR } from "../../readings/simulate/observers/observation.js";
 import { itemsOf } from "../../study/cost.js";
+import { labelPractice } from "../environment/practices.js";
 import type { Candidate } from "../market/candidates.js";
 import type { Purchase } from "../planResult.js";
 
 /** What a candidate takes, in all its copies, whether anything fails or not. */
-export function purchasesFor({ scenario, design, copies }: Candidate): Purchase[] {
-  return itemsOf(scenario, design).map(({ name, quantity, price, lasts = YEAR }) => ({
+export function purchasesFor({ scenario, design, copies, exposure }: Candidate): Purchase[] {
+  const { practices = [], hours = [] } = exposure?.adopted ?? {};
+  const staffHours = practices.map(
+    (name, i): Purchase => ({
+      what: `staffHour for ${labelPractice(name)}`,
+      quantity: hours[i]!,
+      each: scenario.prices.items.staffHour?.amount ?? 0,
+      every: YEAR,
+      perNode: false,
+    }),
+  );
+  const items = itemsOf(scenario, design).map(({ name, quantity, price, lasts = YEAR }) => ({
     what: name,
     quantity: copies * quantity,
     each: price.amount,
     every: lasts,
     perNode: price.per === "node" && quantity === scenario.spec.nodes,
   }));
+  return [...items, ...staffHours];
 }

@@ -1,5 +1,6 @@
 import { latencyP99 } from "../../objectives/latencyP99.js";
 import type { Document } from "../document.js";
+import { writeEnvironment } from "../environment/summary.js";
 import { restoreSeconds } from "../implied.js";
 import type { Candidate } from "../market/candidates.js";
 import { takesOf } from "../measure/underLoad.js";
@@ -9,10 +10,11 @@ import { type Asked, written } from "../question.js";
  * A candidate as a scenario of its own, in the words of the question: what `needs:` say stands where a scenario has it, so that a
  * run is held to the same and finds the figures of the plan.
  */
-export function scenarioOf(asked: Asked, { changes, scenario }: Candidate): Document {
+export function scenarioOf(asked: Asked, candidate: Candidate): Document {
+  const { changes, scenario } = candidate;
   const { needs: stated = {}, expect: _, ...document } = asked.document as Document & { needs?: WrittenNeeds };
   const { data, downtimeCost, slaCredit, horizon, objectives } = stated;
-  return defined({
+  const cluster = defined({
     ...document,
     ...changes,
     state: scenario.state,
@@ -35,6 +37,7 @@ export function scenarioOf(asked: Asked, { changes, scenario }: Candidate): Docu
     slaCredit: slaCredit ?? document.slaCredit,
     horizon: horizon ?? document.horizon,
   });
+  return writeEnvironment(cluster, candidate);
 }
 
 /** `needs:` in the notation of the file. */

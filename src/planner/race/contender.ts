@@ -13,6 +13,8 @@ import { Column, type Observation, YEAR } from "../../readings/simulate/observer
 import { accountedFor, observationOf } from "../../study/answer.js";
 import { longestRepair } from "../../study/method/warmup.js";
 import { describeHourlyPrice } from "../../study/outageCost.js";
+import { combineUnavailability, priceAddedCredits } from "../environment/outageCosts.js";
+import { priceWithoutFailures } from "../environment/variants.js";
 import type { Candidate } from "../market/candidates.js";
 import { stated, type Terms } from "../measure/judge.js";
 import { incidentOf } from "../measure/years.js";
@@ -31,7 +33,8 @@ export const YEARS = 10;
  * @param wanted uptime: its cost are the seconds that it is down in a year, on top of those of five nines, as a few more do not matter.
  */
 export function contenderOf(candidate: Candidate, terms: Terms, wanted: "cost" | "uptime" = "cost"): Contender {
-  const { design, scenario, infrastructure } = candidate;
+  const { design, scenario } = candidate;
+  const { outages = [], unavailability: outside = 0 } = candidate.exposure?.adopted ?? {};
   const horizon = YEARS * YEAR;
   const limits = limitsOf(terms);
   const { rto } = inClasses(terms.objectives);
@@ -50,7 +53,9 @@ export function contenderOf(candidate: Candidate, terms: Terms, wanted: "cost" |
   const peak = wanted === "cost" && atPriced >= 0 ? describeHourlyPrice(scenario)?.peakFactor : undefined;
   const credits = charges?.credits ? creditsForOne(charges.credits, incident) : 0;
   const dearer = (charges?.dearerBy(incident) ?? 0) + credits;
-  const floor = wanted === "cost" ? infrastructure : YEAR * FIVE_NINES;
+  const addedCredits = scenario.slaCredit && candidate.exposure ? priceAddedCredits(outages, scenario.slaCredit) : 0;
+  const floor =
+    wanted === "cost" ? priceWithoutFailures(candidate, terms) + addedCredits : YEAR * (FIVE_NINES + outside);
   const decades = new Decades({ model: design.model, observation, seed: `${scenario.seed}, shortlist` });
   const down = incident / horizon;
   const degraded = Math.min(longestRepair(scenario.spec) / horizon, 1);
@@ -69,7 +74,10 @@ export function contenderOf(candidate: Candidate, terms: Terms, wanted: "cost" |
       const lostWork = work.effectiveTime ? Math.max(0, 1 - (work.effectiveTime.mean ?? 1) - down) : 0;
       const paid = (peak === undefined ? down : peak * atPeak) + lostWork;
       const seen: Decade = {
-        down: work.availabilityInHours ? 1 - (work.availabilityInHours.mean ?? 1) : down,
+        down: combineUnavailability(
+          work.availabilityInHours ? 1 - (work.availabilityInHours.mean ?? 1) : down,
+          outside,
+        ),
         degraded: atDegraded < 0 ? 0 : row[Column.LEVELS + atDegraded]! / horizon,
         late: (time) => violated(worstOfYears, time),
         lateBeyond: (time, share) => lateBeyond(row, time, share),

@@ -1,5 +1,7 @@
 import { objectiveNamed } from "../../objectives/registry.js";
 import type { Progress } from "../../study/method/ask.js";
+import { findCluster } from "../environment/cluster.js";
+import { findStrongestVariant, listPlausibleVariants, priceWithoutFailures } from "../environment/variants.js";
 import type { Candidate } from "../market/candidates.js";
 import { bestSoFar } from "../market/names.js";
 import { misfits, stated, type Terms, without } from "../measure/judge.js";
@@ -47,8 +49,14 @@ export function shortlist(
   nearest: readonly Candidate[] = [],
 ): Shortlist {
   if (candidates.length <= FEW || !isTold(terms)) return { candidates, search: null };
+  const hasEnvironment = candidates.some(({ exposure }) => exposure);
+  // A race sees the cluster alone, and cannot tell how the environment's outages delay work.
+  if (hasEnvironment && terms.objectives.deadline) return { candidates, search: null };
   const fit = candidates.filter((candidate) => misfits(candidate, terms).length === 0);
-  const groups = groupsOf(fit, terms);
+  const groups = groupsOf(
+    fit.flatMap((one) => listContendingVariants(one, terms)),
+    terms,
+  );
   const kept = new Set([...cheapestOfEach(candidates), ...nearest.slice(0, NEAREST)]);
   const open: Candidate[] = [];
   let draws = 0;
@@ -57,14 +65,16 @@ export function shortlist(
     const raced = race(contenders, raceOf(group, terms, ALPHA / 2 / groups.length), undefined, (out, best) =>
       progress(out, group.length, () => (best === null ? null : bestSoFar(group[best]!)), "candidates excluded"),
     );
-    const left = raced.left.map((i) => group[i]!);
+    const left = [...new Set(raced.left.map((i) => findCluster(group[i]!)))];
     const isTie = raced.best !== null && raced.ending === "tie" && !group[0]!.scenario.needs?.thorough;
     const most = Math.min(isTie ? TIED : FEW, Math.ceil(FEW / groups.length));
     for (const one of left.slice(0, most)) kept.add(one);
     open.push(...left);
     draws += raced.draws;
   }
-  const steadiest = terms.objectives.budget === undefined ? { left: [], draws: 0 } : steadiestOf(fit, terms);
+  // Where the environment leaves nothing that meets the target, the result says what can be reached.
+  const needsSteadiest = terms.objectives.budget !== undefined || (hasEnvironment && open.length === 0);
+  const steadiest = needsSteadiest ? steadiestOf(fit, terms) : { left: [], draws: 0 };
   for (const one of steadiest.left) kept.add(one);
   draws += steadiest.draws;
   const untold = open.filter((one) => !kept.has(one)).length;
@@ -82,6 +92,15 @@ export function shortlist(
   return { candidates: candidates.filter((one) => kept.has(one)), search, level };
 }
 
+/** The variants of a cluster that race: the cheapest in total and, in case it misses an availability target, those with less downtime. */
+function listContendingVariants(candidate: Candidate, terms: Terms): Candidate[] {
+  const variants = listPlausibleVariants(candidate, terms);
+  const totals = variants.map((one) => priceWithoutFailures(one, terms));
+  const first = totals.indexOf(Math.min(...totals));
+  if (terms.slaCredit) return variants;
+  return variants.slice(first, terms.objectives.availability === undefined ? first + 1 : undefined);
+}
+
 /** Does a race tell of every objective whether it is kept, or keep apart what differs in it? */
 const isTold = (terms: Terms): boolean =>
   stated(terms)
@@ -90,8 +109,9 @@ const isTold = (terms: Terms): boolean =>
 
 /** Of what the budget buys those that are least down: the cheapest in total says nothing of them. */
 function steadiestOf(fit: readonly Candidate[], terms: Terms) {
-  const contenders = fit.map((one) => contenderOf(one, terms, "uptime"));
-  const { left, draws } = race(contenders, { ...raceOf(fit, terms), most: STEADY * fit.length });
+  const held = fit.some(({ exposure }) => exposure) ? without(terms, "availability") : terms;
+  const contenders = fit.map((one) => contenderOf(findStrongestVariant(one, terms), held, "uptime"));
+  const { left, draws } = race(contenders, { ...raceOf(fit, held), most: STEADY * fit.length });
   return { left: left.slice(0, STEADIEST).map((i) => fit[i]!), draws };
 }
 

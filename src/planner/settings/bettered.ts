@@ -1,4 +1,6 @@
 import type { Document } from "../document.js";
+import { findCluster } from "../environment/cluster.js";
+import { boundTotalCost, choosePractices } from "../environment/variants.js";
 import { type Candidate, withWay } from "../market/candidates.js";
 import { type Judgement, judge, misfits, priceOf, type Terms, without } from "../measure/judge.js";
 import { cautious, type Gauge } from "../measure/measure.js";
@@ -37,12 +39,15 @@ export function bettered({ candidates, gauge, asked }: Open, terms: Terms, best:
   let found = best;
   const tried = new Set<string>();
   const limit = typeof terms.objectives.rto === "object" ? MOST.byClass : MOST.atOnce;
-  const byPrice = candidates.filter(({ plain }) => !plain).sort((a, b) => a.infrastructure - b.infrastructure);
-  for (const candidate of byPrice) {
+  const byPrice = candidates
+    .filter(({ plain }) => !plain)
+    .map((candidate) => ({ candidate, floor: boundTotalCost(candidate, terms) }))
+    .sort((a, b) => a.floor - b.floor);
+  for (const { candidate, floor } of byPrice) {
     const most = found ? totalOf(found, terms) : Number.POSITIVE_INFINITY;
-    if (candidate.infrastructure >= most) break;
+    if (floor >= most) break;
     // Whether a setting pays on the best purchase is checked however many cheaper ones were tried.
-    const isBest = candidate === best?.candidate;
+    const isBest = best !== null && candidate === findCluster(best.candidate);
     if (tried.size >= limit && !isBest) continue;
     // More nodes and another repair contract mend nothing but the availability.
     const isRepaired = terms.objectives.availability !== undefined;
@@ -56,7 +61,7 @@ export function bettered({ candidates, gauge, asked }: Open, terms: Terms, best:
       typeof terms.objectives.rto === "number" && plain.misses.some(({ objective }) => objective === "rto");
     const judged = (settings: readonly Setting[]) => {
       const one = settled(asked, candidate, terms, settings);
-      return one ? judge(gauge, one, terms, isTimed ? "short" : "thorough") : plain;
+      return one ? judge(gauge, choosePractices(gauge, one, terms), terms, isTimed ? "short" : "thorough") : plain;
     };
     const one = fewest(settings, judged, terms);
     if (one && totalOf(one, terms) < most) found = one;
@@ -70,15 +75,17 @@ const totalOf = ({ candidate, measured }: Judgement, terms: Terms): number =>
 /** A purchase as it stands, and the settings that may mend all that it misses for less than `most` a year; undefined where none do. */
 function worthSetting(asked: Asked, candidate: Candidate, gauge: Gauge, terms: Terms, most: number) {
   const open = SETTINGS.filter((setting) => settled(asked, candidate, terms, [setting]));
-  const costWith = (setting: Setting) => settled(asked, candidate, terms, [setting])!.infrastructure;
+  const costWith = (setting: Setting) => boundTotalCost(settled(asked, candidate, terms, [setting])!, terms);
   if (open.every((setting) => costWith(setting) >= most)) return undefined;
   const all = settled(asked, candidate, terms, open);
   if (!all || !mendAll(open, misfits(candidate, terms))) return undefined;
-  if (!mendAll(open, judge(gauge, candidate, without(terms, "rto"), "thorough").misses)) return undefined;
+  const variant = choosePractices(gauge, candidate, terms);
+  if (!mendAll(open, judge(gauge, variant, without(terms, "rto"), "thorough").misses)) return undefined;
   // With all that can be set its outages cost the least, and without any of it it is cheapest to have.
-  const { total: least } = priceOf(all, gauge.measure(all), terms);
+  const best = choosePractices(gauge, all, terms);
+  const { total: least } = priceOf(best, gauge.measure(best), terms);
   if (cautious(least) - all.infrastructure + candidate.infrastructure >= most) return undefined;
-  const plain = judge(gauge, candidate, terms, "thorough");
+  const plain = judge(gauge, variant, terms, "thorough");
   const helping = open.filter((setting) => mayHelp(setting, plain, terms));
   if (!mendAll(helping, plain.misses)) return undefined;
   const limit = plain.feasible ? Math.min(most, totalOf(plain, terms)) : most;

@@ -1,6 +1,7 @@
 import { plus, times } from "../../kernel/estimators/estimates.js";
 import { duration, sum } from "../../notation/words/numbers.js";
 import { YEAR } from "../../readings/simulate/observers/observation.js";
+import { priceEnvironment } from "../environment/variants.js";
 import type { Candidate } from "../market/candidates.js";
 import { type Market, priced } from "../market/search.js";
 import { type Judgement, priceOf, type Terms } from "../measure/judge.js";
@@ -17,7 +18,8 @@ export const tied = (market: Market, chosen: Judgement, other: Judgement, terms:
   costsTheSame(market, chosen, other, terms) && (hasPrice(terms) || isAsUp(chosen, other));
 
 const costsTheSame = (market: Market, chosen: Judgement, other: Judgement, terms: Terms): boolean =>
-  priced(market, other.candidate, terms).total.low <= SAME * priced(market, chosen.candidate, terms).total.high;
+  priced(market, other.candidate, terms).total.low <=
+  SAME * priced(market, chosen.candidate, terms).total.high - (SAME - 1) * priceEnvironment(chosen.candidate, terms);
 
 const hasPrice = ({ downtimeCost, slaCredit }: Terms): boolean => downtimeCost > 0 || slaCredit;
 
@@ -83,6 +85,14 @@ function dearer(market: Market, judgement: Judgement, chosen: Judgement, terms: 
 }
 
 /** The name alone of what could be bought. */
-export function named({ id, architecture, nodes, repairContract, copies, settings }: CandidateName): CandidateName {
-  return { id, architecture, nodes, repairContract, settings, copies };
+export function named({
+  id,
+  architecture,
+  nodes,
+  repairContract,
+  copies,
+  settings,
+  practices,
+}: CandidateName): CandidateName {
+  return { id, architecture, nodes, repairContract, settings, copies, ...(practices && { practices }) };
 }

@@ -30,7 +30,10 @@ export function copies({ document, base }: Asked, design: Traits, placement: Pla
   const { distance = metres && `${metres / 1000}km`, line, writeWithin = withinAsked(document) } = written ?? {};
   // Beside one another the copy is near, however far the other places are.
   const away = placement.places === 1 ? {} : { distance, line };
-  const modes = Object.entries(MODES).filter(([mode]) => mode !== "semi-sync" || !spansSites(design));
+  // The zones of a region are near enough for every write to wait for its replica.
+  const isOpen = (mode: string): boolean =>
+    placement.isSpread && !written ? mode === "sync" : mode !== "semi-sync" || !spansSites(design);
+  const modes = Object.entries(MODES).filter(([mode]) => isOpen(mode));
   return modes.map(([mode, words]) => {
     const usual = written?.mode === mode ? written : { mode, ...(mode !== "async" && { writeWithin }) };
     return { words, changes: { replication: { ...usual, distance: undefined, line: undefined, ...away } } };

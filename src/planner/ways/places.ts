@@ -4,6 +4,7 @@ import { servesEverywhere, type Traits } from "../../cluster/traits.js";
 import type { Objectives } from "../../objectives/asked.js";
 import { timesIn } from "../../objectives/byClass.js";
 import type { Scenario } from "../../scenario/scenario.js";
+import { listSpreadKinds } from "../environment/assumeEnvironment.js";
 import type { Asked } from "../question.js";
 import { distanceAmong, distancesIn, nearestFirst } from "./distances.js";
 import { mostSites } from "./mostSites.js";
@@ -29,6 +30,8 @@ export interface Placement extends Way {
   readonly isFar: boolean;
   /** Metres that a write goes to another place; absent where nobody says. */
   readonly distance?: number | undefined;
+  /** True if the plan itself spreads the nodes over the zones or racks of its environment. */
+  readonly isSpread?: boolean;
 }
 
 const NOWHERE: Placement = { ...AS_IT_IS, places: 0, isFar: false };
@@ -44,7 +47,7 @@ export const FAR: readonly DomainKind[] = ["region", "zone", "site"];
 export function placements(asked: Asked, design: Traits, nodes: number, spread = 0): readonly Placement[] {
   const places = placesIn(asked);
   if (places === null) return [{ ...NOWHERE, places: nodes > 1 ? 2 : 1 }];
-  if (places.length === 0) return [NOWHERE];
+  if (places.length === 0) return [NOWHERE, ...spreadOut(asked, design, nodes, spread)];
   const most = design.secondSite ? 2 : MOST_PLACES;
   const least = most === 2 || servesEverywhere(design) ? 2 : 1;
   const allowed = mostSites(asked, design).most;
@@ -70,6 +73,27 @@ export function placements(asked: Asked, design: Traits, nodes: number, spread =
     }
   }
   return [...found.values()];
+}
+
+/**
+ * Spreads nodes over the zones or racks of the environment: over two, or over three for a quorum and for a size that needs three to outlast
+ * the loss of one.
+ */
+function spreadOut(asked: Asked, design: Traits, nodes: number, sizedFor: number): Placement[] {
+  const count = Math.min(nodes, design.majorityDecides ? MOST_PLACES : Math.max(2, sizedFor));
+  return listSpreadKinds(asked, design)
+    .filter((kind) => count > 1 && (!FAR.includes(kind) || count <= mostSites(asked, design).most))
+    .map((kind) => {
+      const domains = ORDINALS.slice(0, count).map((which) => ({ name: `${which} ${kind}`, kind }));
+      return { ...placed(domains, domains, nodes, domains), isSpread: true };
+    });
+}
+
+/** How many domains a design can be spread over: those of the question, or else the zones or racks of its environment. */
+export function countSpreadDomains(asked: Asked, design: Traits): number {
+  const kinds = placesOf(asked) === 0 ? listSpreadKinds(asked, design) : [];
+  const available = kinds.length > 0 ? MOST_PLACES : placesOf(asked);
+  return kinds.includes("rack") ? available : Math.min(available, mostSites(asked, design).most);
 }
 
 /** How many places there are to choose from; where they lie in one another, those that stay as they are written. */

@@ -102,6 +102,12 @@ export const needs = block({
       .boolean()
       .optional()
       .describe("false: how often backups are made, drills, timeouts and who declares a loss stay as they are."),
+    newPractices: z
+      .boolean()
+      .optional()
+      .describe(
+        "false: the team keeps working as changes: and practices: say; no canary, on-call or the like is recommended.",
+      ),
     automaticSiteFailover: z
       .boolean()
       .optional()

@@ -30,7 +30,7 @@ export function marketOf(text: string): Asked {
 }
 
 function newMarket(text: string): Asked {
-  const asked = readQuestion({ text, fileName: "x.yaml", catalogue });
+  const asked = readQuestion({ text, fileName: "x.yaml", catalogue, overrides: { environment: "none" } });
   if ("problems" in asked) throw new Error(asked.problems.map(formatProblem).join("\n"));
   return { market: { candidates: candidatesFor(asked).candidates, gauge: newGauge() }, terms: termsOf(asked) };
 }

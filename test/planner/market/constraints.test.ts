@@ -17,7 +17,7 @@ const needs = (sites: string, constraints = "", objectives = "rto: {region: 4h},
 
 /** What a plan has to choose from. */
 function choice(text: string) {
-  const asked = readQuestion({ text, fileName: "x.yaml", catalogue });
+  const asked = readQuestion({ text, fileName: "x.yaml", catalogue, overrides: { environment: "none" } });
   if ("problems" in asked) throw new Error(asked.problems.map(formatProblem).join("\n"));
   return candidatesFor(asked);
 }

@@ -24,7 +24,7 @@ const firstThat = (holds: (spares: number) => boolean): number =>
   Array.from({ length: 200 }).findIndex((_, i) => holds(i));
 
 function listCandidates(text: string) {
-  const asked = readQuestion({ text, fileName: "x.yaml", catalogue });
+  const asked = readQuestion({ text, fileName: "x.yaml", catalogue, overrides: { environment: "none" } });
   if ("problems" in asked) throw new Error(JSON.stringify(asked.problems));
   return candidatesFor(asked).candidates;
 }

@@ -5,7 +5,7 @@ import { readQuestion } from "../../../src/planner/question.js";
 import { catalogue } from "../../scenario/catalogue.js";
 
 function candidates(text: string) {
-  const asked = readQuestion({ text, fileName: "x.yaml", catalogue });
+  const asked = readQuestion({ text, fileName: "x.yaml", catalogue, overrides: { environment: "none" } });
   if ("problems" in asked) throw new Error(JSON.stringify(asked.problems));
   return candidatesFor(asked).candidates;
 }

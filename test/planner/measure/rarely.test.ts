@@ -18,7 +18,7 @@ crews: 2
 needs: {services: [{demand: 4000/s, capacityPerNode: 1500/s}], constraints: {architectures: [active-active], maxNodes: 4}}`;
 
 test("outages too rare for a few thousand years are drawn more often, and their long ones are not missed", () => {
-  const asked = readQuestion({ text: POOL, fileName: "x.yaml", catalogue });
+  const asked = readQuestion({ text: POOL, fileName: "x.yaml", catalogue, overrides: { environment: "none" } });
   if ("problems" in asked) throw new Error(asked.problems[0]?.message);
   const four = candidatesFor(asked).candidates.find(({ nodes }) => nodes === 4)!;
   const { method, unavailability } = newGauge().measure(four);

@@ -8,7 +8,7 @@ import { DEFAULT_ASK } from "../../../src/study/method/ask.js";
 import { catalogue } from "../../scenario/catalogue.js";
 
 function candidateOf(text: string, id: string) {
-  const asked = readQuestion({ text, fileName: "x.yaml", catalogue });
+  const asked = readQuestion({ text, fileName: "x.yaml", catalogue, overrides: { environment: "none" } });
   if ("problems" in asked) throw new Error(asked.problems[0]?.message);
   const found = candidatesFor(asked).candidates.find((candidate) => candidate.id === id);
   if (!found) throw new Error(`no ${id}`);

@@ -104,7 +104,12 @@ const withKey = (document, [key, ...inner]: string[], value) =>
 
 /** All that a plan chooses by, and the keys that it says change nothing; or why the question is refused. */
 function marketOf(document: unknown) {
-  const asked = readQuestion({ text: JSON.stringify(document), fileName: "x.yaml", catalogue });
+  const asked = readQuestion({
+    text: JSON.stringify(document),
+    fileName: "x.yaml",
+    catalogue,
+    overrides: { environment: "none" },
+  });
   if ("problems" in asked) return asked;
   const [{ candidates }, terms, gauge] = [candidatesFor(asked), termsOf(asked), newGauge()];
   const figures = candidates.map((one) => {

@@ -242,7 +242,7 @@ downtimeCost: ${GROWING}`;
 
   it("is the same to a plan", () => {
     const text = `${SINGLE}\nneeds: {constraints: {architectures: [single]}}`;
-    const asked = readQuestion({ text, fileName: "x.yaml", catalogue });
+    const asked = readQuestion({ text, fileName: "x.yaml", catalogue, overrides: { environment: "none" } });
     if ("problems" in asked) throw new Error(asked.problems[0]?.message);
     const [candidate] = candidatesFor(asked).candidates;
     expectNear(priceOf(candidate!, newGauge().measure(candidate!), termsOf(asked)).outage);

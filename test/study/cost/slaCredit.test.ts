@@ -79,7 +79,7 @@ describe("what customers are paid back", () => {
 
   it("is the same to a plan", () => {
     const text = `${SINGLE.replace(CREDIT, "")}\nneeds: {${CREDIT}, constraints: {architectures: [single]}}`;
-    const asked = readQuestion({ text, fileName: "x.yaml", catalogue });
+    const asked = readQuestion({ text, fileName: "x.yaml", catalogue, overrides: { environment: "none" } });
     if ("problems" in asked) throw new Error(asked.problems[0]?.message);
     const [candidate] = candidatesFor(asked).candidates;
     expectNear(priceOf(candidate!, newGauge().measure(candidate!), termsOf(asked)).credits!);

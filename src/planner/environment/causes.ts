@@ -1,0 +1,15 @@
+import type { EnvironmentSummary } from "../../answers/planEnvironment.js";
+import { YEAR } from "../../notation/units/duration.js";
+import type { Outage } from "./outageCosts.js";
+
+/** The downtime of each cause and its share of the sum, largest first. */
+export function listCauses(outages: readonly Outage[]): EnvironmentSummary["causes"] {
+  const total = outages.reduce((sum, { unavailability }) => sum + unavailability, 0);
+  return outages
+    .map(({ cause, unavailability }) => ({
+      cause,
+      downtimePerYear: unavailability * YEAR,
+      share: unavailability / total,
+    }))
+    .sort((a, b) => b.share - a.share);
+}

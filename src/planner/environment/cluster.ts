@@ -1,0 +1,4 @@
+import type { Candidate } from "../market/candidates.js";
+
+/** The candidate before its practices were chosen. All its variants share its solution or simulation. */
+export const findCluster = (candidate: Candidate): Candidate => candidate.cluster ?? candidate;

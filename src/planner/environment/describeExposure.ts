@@ -1,0 +1,89 @@
+import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
+import { defaultsFrom } from "../../notation/presets/defaults.js";
+import { YEAR } from "../../notation/units/duration.js";
+import type { EnvironmentName } from "../../scenario/environment/environmentSchema.js";
+import { firstPrice } from "../../scenario/prices/growingCost.js";
+import type { Scenario } from "../../scenario/scenario.js";
+import { listEnvironmentOutages } from "../../study/forecast/environmentOutages.js";
+import type { Document } from "../document.js";
+import { type Asked, scenarioWith } from "../question.js";
+import { nameEnvironment } from "./assumeEnvironment.js";
+import { type Exposure, type PracticeSet, sumHours } from "./exposure.js";
+import { type Outage, priceLongOutages } from "./outageCosts.js";
+import { adoptPractices, countPracticeHours, PRACTICE_NAMES, type PracticeName } from "./practices.js";
+
+/**
+ * Describes the outages from outside a candidate's cluster, under every combination of practices. Undefined if the plan counts none.
+ * @param changes the candidate's changes to the question.
+ * @param cluster the scenario that they make, without the environment.
+ */
+export function describeExposure(asked: Asked, changes: Document, cluster: Scenario): Exposure | undefined {
+  const { environment, needs, base } = asked;
+  if (!environment) return undefined;
+  const name = nameEnvironment(asked, cluster.prices.name);
+  const share = (about: unknown[], find: () => Exposure): Exposure => {
+    const key = JSON.stringify([name, ...about]);
+    if (!environment.exposures.has(key)) environment.exposures.set(key, find());
+    return environment.exposures.get(key)!;
+  };
+  const domains = cluster.spec.sites?.map(({ kind, within, first, end }) => [kind, within, end > first]);
+  // Which outages remain depends on the storage and on where the nodes are. How long they last does not.
+  return share([cluster.environment.otherOutages.map(({ origin }) => origin), domains ?? null], () => {
+    const describe = (practices: readonly PracticeName[]) => describePractices(asked, changes, name, practices);
+    const today = describe([])!;
+    return share([today.outages.map(({ cause }) => cause).join()], () => {
+      const helps = (practice: PracticeName): boolean =>
+        (describe([practice])?.unavailability ?? 1) < today.unavailability;
+      const open = needs.constraints?.newPractices === false ? [] : PRACTICE_NAMES.filter(helps);
+      const others = Array.from({ length: 2 ** open.length - 1 }, (_, i) =>
+        open.filter((_, bit) => (i + 1) & (1 << bit)),
+      );
+      const all = [today, ...others.flatMap((practices) => describe(practices) ?? [])];
+      const byPrice = all.toSorted((a, b) => sumHours(a) - sumHours(b) || a.unavailability - b.unavailability);
+      // Credits depend on how often outages happen as well as on their sum, so no combination can be ruled out for them.
+      return { name, adopted: today, all, efficient: base.slaCredit ? byPrice : byPrice.filter(isEfficient) };
+    });
+  });
+}
+
+const isEfficient = (set: PracticeSet, index: number, byPrice: readonly PracticeSet[]): boolean =>
+  byPrice.slice(0, index).every((cheaper) => set.unavailability < cheaper.unavailability || set.paid < cheaper.paid);
+
+/** Describes a candidate's outages in an environment if its team adopts these practices; undefined if the scenario does not allow them. */
+export function describePractices(
+  asked: Asked,
+  changes: Document,
+  environment: EnvironmentName | undefined,
+  practices: readonly PracticeName[],
+): PracticeSet | undefined {
+  const presets = defaultsFrom(asked.question.catalogue);
+  const keys = {
+    environment: environment ?? asked.document.environment,
+    ...adoptPractices(asked.document, practices, presets),
+  };
+  const scenario = scenarioWith(asked, { ...changes, ...keys });
+  if ("problems" in scenario) return undefined;
+  const { modeledOutages } = scenario.environment;
+  const outages = listEnvironmentOutages({ environment: { ...scenario.environment, otherOutages: [] } }).map(
+    ({ cause, rate, unavailability }): Outage => ({
+      cause,
+      perYear: rate * YEAR,
+      unavailability,
+      disruption: intern(asked, modeledOutages.find(({ origin }) => origin === cause)!),
+    }),
+  );
+  const unavailability = outages.reduce((sum, one) => sum + one.unavailability, 0);
+  const { downtimeCost: cost } = asked.base;
+  const paid = cost?.later
+    ? (unavailability * cost.perSecond + priceLongOutages(outages, cost) / YEAR) / firstPrice(cost)
+    : unavailability;
+  const hours = practices.map((practice) => countPracticeHours(practice, presets));
+  return { practices, hours, keys, outages, unavailability, paid };
+}
+
+function intern({ environment }: Asked, disruption: DisruptionSpec): DisruptionSpec {
+  const { origin, stops, every, found, mended } = disruption;
+  const key = [origin, stops, ...[every, found, mended].flatMap(({ mean, variance }) => [mean, variance])].join();
+  if (environment && !environment.disruptions.has(key)) environment.disruptions.set(key, disruption);
+  return environment?.disruptions.get(key) ?? disruption;
+}

@@ -1,0 +1,36 @@
+import type { Measures, NotCovered } from "../../answers/planEnvironment.js";
+import { formatDuration } from "../../notation/units/duration.js";
+import { sum } from "../../notation/words/numbers.js";
+import type { PlanResult } from "../planResult.js";
+import { formatSaving } from "./measures.js";
+
+/** The table of measures, with its head. The first cell marks those that are part of the recommendation. */
+export function listMeasureRows({ rows }: Measures, currency: string): string[][] {
+  return [
+    ["Measure", "Cost/year", "Downtime saved/year", "Chosen"],
+    ...rows.map(({ label, costPerYear, downtimeSavedPerYear, isChosen }) => [
+      label,
+      sum(costPerYear, currency),
+      formatSaving(downtimeSavedPerYear),
+      isChosen ? "yes" : "no",
+    ]),
+  ];
+}
+
+/** The largest causes of the environment's downtime, each with its downtime a year. */
+export const formatCauses = ({ environment }: PlanResult): string[] =>
+  (environment?.causes ?? []).map(({ cause, downtimePerYear }) => `${cause}: ${formatDuration(downtimePerYear)}/year`);
+
+/** Says in one sentence what the RTO and the RPO do not cover, and what covering it would cost; empty if they cover everything. */
+export function summarizeNotCovered({ notCovered = [], currency }: PlanResult): string[] {
+  if (notCovered.length === 0) return [];
+  const possible = notCovered.filter(({ extraCostPerYear }) => extraCostPerYear !== null);
+  const impossible = notCovered.filter(({ extraCostPerYear }) => extraCostPerYear === null);
+  const formatCost = ({ label, extraCostPerYear }: NotCovered): string =>
+    `${label} +${sum(extraCostPerYear!, currency)}`;
+  const parts = [
+    possible.map(formatCost).join(", "),
+    impossible.length > 0 ? `nothing considered covers ${impossible.map(({ label }) => label).join(", ")}` : "",
+  ];
+  return [`Not covered by the RTO/RPO (estimated cost/year): ${parts.filter((part) => part !== "").join("; ")}.`];
+}

@@ -1,0 +1,23 @@
+import { formatDuration, YEAR } from "../../notation/units/duration.js";
+import type { Market } from "../market/search.js";
+import type { Terms } from "../measure/judge.js";
+import { listCauses } from "./causes.js";
+import { listVariants } from "./variants.js";
+
+/**
+ * Explains, as the end of a sentence, that the environment alone takes more downtime than an availability target allows, whatever the
+ * cluster. Undefined if it does not.
+ */
+export function explainEnvironmentLimit({ candidates }: Market, { objectives }: Terms): string | undefined {
+  const allowed = 1 - (objectives.availability ?? 0);
+  const [least] = candidates
+    .flatMap(listVariants)
+    .flatMap(({ exposure }) => exposure?.adopted ?? [])
+    .sort((a, b) => a.unavailability - b.unavailability);
+  if (!least || least.unavailability <= allowed) return undefined;
+  const causes = listCauses(least.outages)
+    .slice(0, 3)
+    .map(({ cause, share }) => `${cause} ${Math.round(100 * share)}%`);
+  const [limit, floor] = [allowed, least.unavailability].map((share) => formatDuration(share * YEAR));
+  return `: it allows ${limit} a year, and at best the environment alone takes ${floor} (${causes.join(", ")})`;
+}

@@ -1,0 +1,137 @@
+import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
+import type { Law } from "../../kernel/law.js";
+import { exponential } from "../../kernel/laws/exponential.js";
+import { inTurn } from "../../kernel/laws/made/sum.js";
+import { exp, log } from "../../kernel/maths.js";
+import { remembered } from "../../kernel/remembered.js";
+import type { Stream } from "../../kernel/stream.js";
+import { YEAR } from "../../notation/units/duration.js";
+import { type DowntimeCost, dearerBy } from "../../scenario/prices/growingCost.js";
+import { creditFor, type SlaCredit } from "../../scenario/prices/slaCredit.js";
+import type { Scenario } from "../../scenario/scenario.js";
+
+/** Outages of the whole service that arrive as a Poisson process, whatever the cluster does. */
+export interface Outage {
+  readonly cause: string;
+  readonly perYear: number;
+  readonly unavailability: number;
+  /** The same outages as a part of a cluster model. Each lasts `found` plus `mended`. */
+  readonly disruption: DisruptionSpec;
+}
+
+/** The share of time in which at least one of two independent things is down. */
+export const combineUnavailability = (one: number, other: number): number => one + other - one * other;
+
+const buildDuration = remembered(({ found, mended }: DisruptionSpec): Law => inTurn([found, mended]), new WeakMap());
+
+const survival = (duration: Law, seconds: number): number => exp(-duration.cumulativeHazard(seconds));
+
+/** The ratio of neighboring points at which a tail is integrated, and the share of the mean below which its rest is ignored. */
+const TAIL_RATIO = 1.02;
+const NEGLIGIBLE = 1e-6;
+
+/** The mean time that a duration lasts beyond `after` > 0 seconds: the integral of its survival function, on a logarithmic grid. */
+function integrateTail(duration: Law, after: number): number {
+  let sum = 0;
+  for (let from = after; ; from *= TAIL_RATIO) {
+    const middle = from * Math.sqrt(TAIL_RATIO);
+    const weight = survival(duration, middle) * middle;
+    sum += weight * log(TAIL_RATIO);
+    if (weight <= NEGLIGIBLE * duration.mean && middle > duration.mean) return sum;
+  }
+}
+
+const rememberTails = remembered(
+  (disruption: DisruptionSpec) => remembered((after: number) => integrateTail(buildDuration(disruption), after)),
+  new WeakMap(),
+);
+
+/** Money a year that outages cost beyond the price of their first second, where the price rises with their duration. */
+export function priceLongOutages(outages: readonly Outage[], { perSecond, later = [] }: DowntimeCost): number {
+  return later.reduce((total, { after, perSecond: price }, i) => {
+    const secondsBeyond = outages.reduce((sum, one) => sum + one.perYear * rememberTails(one.disruption)(after), 0);
+    return total + (price - (later[i - 1]?.perSecond ?? perSecond)) * secondsBeyond;
+  }, 0);
+}
+
+/** The downtime that an SLA allows is divided into this many steps. */
+const STEPS = 100;
+
+/**
+ * For each j from 0 to STEPS, the mean number of outages in a period of which more than (j + ½) steps lie in that period, at one outage a
+ * year. An outage that crosses the end of a period counts on both sides.
+ */
+function countOutagesBeyond(duration: Law, period: number, allowed: number): Float64Array {
+  const step = allowed / STEPS;
+  let rest = duration.mean;
+  return Float64Array.from({ length: STEPS + 1 }, (_, j) => {
+    const seconds = (j + 0.5) * step;
+    const lasts = survival(duration, seconds);
+    rest -= lasts * step;
+    return (Math.max(0, period - seconds) * lasts + Math.max(0, rest + (lasts * step) / 2)) / YEAR;
+  });
+}
+
+/** The probability that outages with these counts add up to more than is allowed, by Panjer's recursion (ASTIN Bulletin 12, 1981). */
+function computeMissProbability(counts: readonly Float64Array[]): number {
+  const beyond = Float64Array.from({ length: STEPS + 1 }, (_, j) => counts.reduce((sum, one) => sum + one[j]!, 0));
+  const mass = new Float64Array(STEPS + 1);
+  mass[0] = exp(-beyond[0]!);
+  let within = mass[0];
+  for (let n = 1; n <= STEPS; n++) {
+    for (let j = 1; j <= n; j++) mass[n]! += (j * (beyond[j - 1]! - beyond[j]!) * mass[n - j]!) / n;
+    within += n === STEPS ? mass[n]! / 2 : mass[n]!;
+  }
+  return 1 - within;
+}
+
+const rememberCounts = remembered(
+  (disruption: DisruptionSpec) =>
+    remembered((period: number) =>
+      remembered((allowed: number) => countOutagesBeyond(buildDuration(disruption), period, allowed)),
+    ),
+  new WeakMap(),
+);
+
+/** How often a cluster is down by itself, and for what share of the time. */
+type OwnOutages = Pick<Outage, "perYear" | "unavailability">;
+
+/**
+ * Money a year that outages add to the SLA credits that a cluster already causes. A period is credited once, so the two do not simply
+ * add up; to find their overlap, the cluster's own outages are taken to be exponential.
+ */
+export function priceAddedCredits(outages: readonly Outage[], sla: SlaCredit, own?: OwnOutages): number {
+  const { fee, period, steps } = sla;
+  const ownDuration =
+    own && own.perYear * own.unavailability > 0 && exponential({ mean: (own.unavailability * YEAR) / own.perYear });
+  return steps.reduce((total, { down, credit }, i) => {
+    const before = ownDuration
+      ? [countOutagesBeyond(ownDuration, period, down).map((count) => count * own.perYear)]
+      : [];
+    const added = outages.map(({ disruption, perYear }) =>
+      rememberCounts(disruption)(period)(down).map((count) => count * perYear),
+    );
+    const missed = computeMissProbability([...before, ...added]) - computeMissProbability(before);
+    return total + fee.perSecond * YEAR * (credit - (steps[i - 1]?.credit ?? 0)) * missed;
+  }, 0);
+}
+
+/** Draws one year of outages, and returns its seconds of downtime and what they cost. */
+export function sampleYear(
+  outages: readonly Outage[],
+  { downtimeCost, slaCredit }: Pick<Scenario, "downtimeCost" | "slaCredit">,
+  stream: Stream,
+): { readonly down: number; readonly cost: number } {
+  const periods = new Float64Array(slaCredit ? Math.round(YEAR / slaCredit.period) : 1);
+  let [down, cost] = [0, 0];
+  for (const { perYear, disruption } of outages) {
+    for (let at = stream.exponential() / perYear; at < 1; at += stream.exponential() / perYear) {
+      const seconds = disruption.found.sample(stream) + disruption.mended.sample(stream);
+      periods[Math.floor(at * periods.length)]! += seconds;
+      down += seconds;
+      if (downtimeCost) cost += seconds * downtimeCost.perSecond + dearerBy(downtimeCost, seconds);
+    }
+  }
+  if (slaCredit) for (const seconds of periods) cost += creditFor(slaCredit, seconds);
+  return { down, cost };
+}

@@ -1,0 +1,65 @@
+import type { Defaults } from "../../notation/presets/defaults.js";
+import { block, type Document } from "../document.js";
+
+/** The operating practices that a plan may recommend, in the order in which they are listed. */
+export const PRACTICE_NAMES = [
+  "canary",
+  "fast-rollback",
+  "on-call",
+  "overload-protection",
+  "dependency-fallbacks",
+] as const;
+export type PracticeName = (typeof PRACTICE_NAMES)[number];
+
+const LABELS: Readonly<Record<PracticeName, string>> = {
+  canary: "canary releases",
+  "fast-rollback": "faster rollback",
+  "on-call": "on-call",
+  "overload-protection": "overload protection",
+  "dependency-fallbacks": "dependency fallbacks",
+};
+
+const TAGS: Readonly<Record<PracticeName, string>> = {
+  canary: "canary",
+  "fast-rollback": "rollback",
+  "on-call": "oncall",
+  "overload-protection": "overload",
+  "dependency-fallbacks": "fallbacks",
+};
+
+/** What these practices add to a candidate's id: "/canary+rollback". */
+export function tagPractices(names: readonly PracticeName[]): string {
+  if (names.length === 0) return "";
+  return names.length === PRACTICE_NAMES.length ? "/all-practices" : `/${names.map((name) => TAGS[name]).join("+")}`;
+}
+
+/** The name of a practice in a sentence. */
+export const labelPractice = (name: PracticeName): string => LABELS[name];
+
+/** Joins phrases as "a, b and c". */
+export const joinWithAnd = (phrases: readonly string[]): string =>
+  phrases.length < 2 ? phrases.join("") : `${phrases.slice(0, -1).join(", ")} and ${phrases.at(-1)}`;
+
+/** Lists practices in a sentence: "canary releases and on-call". */
+export const formatPractices = (names: readonly PracticeName[]): string => joinWithAnd(names.map(labelPractice));
+
+/** Returns the keys `changes:` and `practices:` of a team that works as in `document` and adopts these practices as well. */
+export function adoptPractices(document: Document, names: readonly PracticeName[], presets: Defaults): Document {
+  const changes = {
+    ...block(document.changes),
+    ...(names.includes("canary") && { rollout: "canary" }),
+    ...(names.includes("fast-rollback") && {
+      rollback: `${presets.seconds("changes.rollback", "settings.practices.fast-rollback.takes") / 60}min`,
+    }),
+  };
+  const listed = names.filter((name) => name !== "canary" && name !== "fast-rollback");
+  const practices = [...new Set([...((document.practices ?? []) as readonly string[]), ...listed])];
+  return {
+    changes: Object.keys(changes).length > 0 ? changes : undefined,
+    practices: practices.length > 0 ? practices : undefined,
+  };
+}
+
+/** The staff hours a year that a practice takes, for the whole team. */
+export const countPracticeHours = (name: PracticeName, presets: Defaults): number =>
+  presets.count(`hours a year for ${LABELS[name]}`, `settings.practices.${name}.hours`);

@@ -1,0 +1,73 @@
+import type { EnvironmentSummary } from "../../answers/planEnvironment.js";
+import type { Assumption } from "../../notation/presets/assumption.js";
+import { defaultsFrom } from "../../notation/presets/defaults.js";
+import { formatDuration, YEAR } from "../../notation/units/duration.js";
+import type { EnvironmentName } from "../../scenario/environment/environmentSchema.js";
+import { block, type Document } from "../document.js";
+import type { Candidate } from "../market/candidates.js";
+import { type Asked, scenarioWith } from "../question.js";
+import { findTypical } from "./assumeEnvironment.js";
+import { listCauses } from "./causes.js";
+import { describePractices } from "./describeExposure.js";
+import { sumHours } from "./exposure.js";
+import { adoptPractices, countPracticeHours } from "./practices.js";
+
+/** The environment that a candidate is in, or else the typical one of its prices. */
+export const nameSurroundings = ({ exposure, scenario }: Candidate): EnvironmentName =>
+  exposure?.name ?? findTypical(scenario.prices.name);
+
+/** Says which environment a plan assumed and what it adds to a candidate, or what a typical one would add. */
+export function summarizeEnvironment(asked: Asked, candidate: Candidate, isRecommended: boolean): EnvironmentSummary {
+  const { exposure, changes, practices = [] } = candidate;
+  const name = nameSurroundings(candidate);
+  const isIncluded = exposure?.name !== undefined;
+  const counted = exposure?.adopted.outages ?? [];
+  const outages = isIncluded
+    ? counted
+    : (describePractices(asked, changes, name, practices)?.outages ?? []).filter(({ cause }) =>
+        counted.every((one) => one.cause !== cause),
+      );
+  const downtimePerYear = outages.reduce((sum, { unavailability }) => sum + unavailability * YEAR, 0);
+  const isSpecified = asked.document.environment !== undefined;
+  const [added, place] = [
+    formatDuration(downtimePerYear),
+    `${isSpecified && isIncluded ? "" : "typical "}${name} environment`,
+  ];
+  const source = `${isSpecified ? "Includes the" : "Assumes a"} ${place}`;
+  const included = isRecommended ? `${source}, which causes ${added}/year of the downtime.` : `${source}.`;
+  return {
+    name,
+    isIncluded,
+    isSpecified,
+    downtimePerYear,
+    causes: listCauses(outages),
+    text: isIncluded ? included : `Not included: a ${place} would add ${added} of downtime/year.`,
+  };
+}
+
+/** Adds the environment and the practices to the scenario of a candidate's cluster, so that `run` counts what the plan counted. */
+export function writeEnvironment(scenario: Document, { exposure, copies }: Candidate): Document {
+  if (!exposure) return scenario;
+  const { adopted } = exposure;
+  const objectives = block(scenario.objectives);
+  const hours = sumHours(adopted) / copies;
+  return {
+    ...scenario,
+    ...Object.fromEntries(Object.entries(adopted.keys).filter(([, value]) => value !== undefined)),
+    ...(hours > 0 && { staffHours: Number(scenario.staffHours ?? 0) + hours }),
+    ...((objectives.rto ?? objectives.rpo) !== undefined && { objectives: { ...objectives, covers: "cluster" } }),
+  };
+}
+
+/** The presets behind the environment's outages and the practices of a candidate. */
+export function listEnvironmentAssumptions(asked: Asked, candidate: Candidate): Assumption[] {
+  const { exposure, changes, scenario } = candidate;
+  if (!exposure) return [];
+  const { practices, keys } = exposure.adopted;
+  const presets = defaultsFrom(asked.question.catalogue);
+  adoptPractices(asked.document, practices, presets);
+  for (const practice of practices) countPracticeHours(practice, presets);
+  const modeled = scenarioWith(asked, { ...changes, ...keys });
+  const isNew = ({ what }: Assumption): boolean => scenario.assumptions.every((one) => one.what !== what);
+  return [...("problems" in modeled ? [] : modeled.assumptions.filter(isNew)), ...presets.assumptions];
+}

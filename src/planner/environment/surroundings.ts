@@ -1,0 +1,27 @@
+import type { WrittenDomain } from "../../cluster/site/sitesSection.js";
+import type { Traits } from "../../cluster/traits.js";
+import { listSites, placeInEnvironment } from "../../scenario/environment/placement.js";
+import type { Written } from "../../scenario/schema.js";
+import type { Document } from "../document.js";
+import type { Asked } from "../question.js";
+import { nameEnvironment } from "./assumeEnvironment.js";
+
+/**
+ * Writes out the zones that the environment puts inside each of several sites. The loss of one is no outage of the whole service, since
+ * another site can take over, so they have to be part of a candidate's cluster. Returns the changes to the scenario.
+ */
+export function describeZonesOfSites(asked: Asked, design: Traits, nodes: number, changes: Document): Document {
+  const name = nameEnvironment(asked, asked.base.prices.name);
+  if (name === undefined || name === "none") return {};
+  const written = { ...asked.document, ...changes } as Written;
+  const described = (written.disruptions ?? []).map(({ kind }) => kind);
+  const { sites } = placeInEnvironment(name, listSites(written, design, nodes, name), described);
+  return sites ? { sites: sites.map(makeWritable) } : {};
+}
+
+/** The environment names its domains with a slash, which a scenario may not. */
+const makeWritable = ({ name, inside, ...domain }: WrittenDomain): WrittenDomain => ({
+  name: name.split("/").toReversed().join(" of "),
+  ...Object.fromEntries(Object.entries(domain).filter(([, value]) => value !== undefined)),
+  ...(inside && { inside: inside.map(makeWritable) }),
+});

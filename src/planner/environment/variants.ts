@@ -1,0 +1,104 @@
+import { remembered } from "../../kernel/remembered.js";
+import { YEAR } from "../../notation/units/duration.js";
+import { budget } from "../../objectives/budget.js";
+import type { Candidate } from "../market/candidates.js";
+import { judge, only, priceOf, type Terms } from "../measure/judge.js";
+import { cautious, type Gauge } from "../measure/measure.js";
+import { findCluster } from "./cluster.js";
+import { type PracticeSet, sumHours } from "./exposure.js";
+import { tagPractices } from "./practices.js";
+
+/*
+ * Practices change the environment's outages and leave the cluster alone. So a market lists each cluster once, and the practices are
+ * chosen for it anew under any terms. A cluster with its practices decided is a variant.
+ */
+
+/** Money a year for a set of practices. All copies of a candidate share one team. */
+const pricePractices = ({ scenario }: Candidate, set: PracticeSet): number =>
+  sumHours(set) * (scenario.prices.items.staffHour?.amount ?? 0);
+
+const rememberVariants = remembered(
+  (cluster: Candidate) =>
+    remembered(
+      (set: PracticeSet): Candidate => ({
+        ...cluster,
+        id: cluster.id + tagPractices(set.practices),
+        practices: set.practices,
+        infrastructure: cluster.infrastructure + pricePractices(cluster, set),
+        exposure: { ...cluster.exposure!, adopted: set },
+        cluster,
+        ...(cluster.plain && { plain: withPractices(cluster.plain, set.practices) }),
+      }),
+    ),
+  new WeakMap(),
+);
+
+/** The variant of a candidate's cluster with these practices, apart from any that would not help it. */
+export function withPractices(candidate: Candidate, practices: Candidate["practices"] = []): Candidate {
+  const cluster = findCluster(candidate);
+  if (!cluster.exposure) return cluster;
+  const set = cluster.exposure.all.findLast((one) => one.practices.every((name) => practices.includes(name)))!;
+  return rememberVariants(cluster)(set);
+}
+
+/** The variants of a cluster that could be the best under some terms, cheapest first; only itself if nothing is left to choose. */
+export function listVariants(candidate: Candidate): Candidate[] {
+  const { exposure, cluster } = candidate;
+  return exposure && !cluster ? exposure.efficient.map(rememberVariants(candidate)) : [candidate];
+}
+
+/** Money a year that a variant costs even if its cluster never fails. */
+export const priceWithoutFailures = ({ infrastructure, exposure }: Candidate, { downtimeCost }: Terms): number =>
+  infrastructure + (exposure ? exposure.adopted.paid * YEAR * downtimeCost : 0);
+
+/** The part of a variant's total cost that is due to its practices and to the environment's outages. */
+export const priceEnvironment = (candidate: Candidate, terms: Terms): number =>
+  priceWithoutFailures(candidate, terms) - findCluster(candidate).infrastructure;
+
+/** The variants that stay within the budget, or the cheapest if none does. */
+function listAffordableVariants(candidate: Candidate, { objectives }: Terms): Candidate[] {
+  const { budget: limit } = objectives;
+  return listVariants(candidate).filter(
+    (one, i) => i === 0 || limit === undefined || budget.judge(limit, one).verdict === "met",
+  );
+}
+
+/** The affordable variant of a cluster that has the least downtime. */
+export const findStrongestVariant = (candidate: Candidate, terms: Terms): Candidate =>
+  listAffordableVariants(candidate, terms).reduce((best, one) =>
+    one.exposure!.adopted.unavailability < best.exposure!.adopted.unavailability ? one : best,
+  );
+
+/** The affordable variants in which the environment alone does not break the availability target. */
+export const listPlausibleVariants = (candidate: Candidate, terms: Terms): Candidate[] =>
+  listAffordableVariants(candidate, terms).filter(
+    ({ exposure }) => !exposure || exposure.adopted.unavailability <= 1 - (terms.objectives.availability ?? 0),
+  );
+
+/** A lower bound on the total cost of a candidate with the practices that are chosen for it. It takes no solution or simulation. */
+export function boundTotalCost(candidate: Candidate, terms: Terms): number {
+  const plausible = listPlausibleVariants(candidate, terms);
+  const variants = plausible.length > 0 ? plausible : [findStrongestVariant(candidate, terms)];
+  return Math.min(...variants.map((one) => priceWithoutFailures(one, terms)));
+}
+
+/**
+ * Chooses the practices for a cluster: those with the least total cost that meet the objectives that practices affect. If none do, it
+ * returns the affordable variant with the least downtime, which shows how near the cluster can come.
+ */
+export function choosePractices(gauge: Gauge, candidate: Candidate, terms: Terms): Candidate {
+  const affordable = listAffordableVariants(candidate, terms);
+  if (affordable.length === 1) return affordable[0]!;
+  const affected = (["availability", "deadline"] as const).map((name) => ({
+    ...only(terms, name),
+    dataLossCost: undefined,
+  }));
+  const isEnough = (one: Candidate): boolean => affected.every((alone) => judge(gauge, one, alone, "short").feasible);
+  // A deadline takes a simulation for each variant, so the strongest is tried first.
+  const strongest = findStrongestVariant(candidate, terms);
+  if (!isEnough(strongest)) return strongest;
+  return affordable
+    .map((one) => ({ one, total: cautious(priceOf(one, gauge.measure(one), terms).total) }))
+    .sort((a, b) => a.total - b.total)
+    .find(({ one }) => isEnough(one))!.one;
+}
