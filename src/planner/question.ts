@@ -77,7 +77,9 @@ export function readQuestion(question: Question): Asked | { readonly problems: r
   const needs = read.scenario.needs ?? {};
   const base = withNeeds(read.scenario, needs);
   const services = countServices(needs, base);
-  const document = overlaid(data, overrides).data as Document;
+  const raw = overlaid(data, overrides).data as Document;
+  // The planner compares the environment by name, so other spellings (None, aws) are resolved here.
+  const document = raw.environment === undefined ? raw : { ...raw, environment: base.environment.name };
   const demand = hardest(needs, read.scenario.spec.load)?.curve;
   const nodesPerService = nodesFor(base);
   const { problemAt } = read;

@@ -10,6 +10,8 @@ import { hasim, somewhere } from "../cli/hasim.js";
 import { planOf } from "./ask.js";
 import { expectOneWriter, expectSafeguards, type Listed, listCandidates, runWithPartitions } from "./safeDesign.js";
 
+/** `planOf` plans with environment: none, which waives the safeguards by default. */
+const REQUIRED = { "needs.safeguards.required": "true" };
 const style = { colour: false, width: 200 };
 /** Own failure data, so that no environment is assumed. */
 const FAILURES = "node: {failures: {hardware: {life: 1y}}}\n";
@@ -90,7 +92,7 @@ describe("safeguards", () => {
   });
 
   it("are waived by environment: none, unless they are required", () => {
-    expect(findPair("environment: none").safeguards.waived.map(({ name }) => name)).toEqual([
+    expect(findPair("environment: None").safeguards.waived.map(({ name }) => name)).toEqual([
       "fencing",
       "storage",
       "backup",
@@ -99,7 +101,7 @@ describe("safeguards", () => {
   });
 
   it("are listed as changes to an existing cluster", () => {
-    const { options } = planOf(question("single", "", "today: {architecture: single}"));
+    const { options } = planOf(question("single", "", "today: {architecture: single}"), REQUIRED);
     expect(options.find(({ is }) => is.includes("today"))!.changes).toEqual([
       "make sure it has RAID storage and a daily backup",
     ]);
@@ -109,6 +111,7 @@ describe("safeguards", () => {
 describe("a waived safeguard", () => {
   it("is left out, and its risk is named in every output", () => {
     const result = planOf(question("active-passive", "", "", "maxNodes: 2"), {
+      ...REQUIRED,
       "needs.safeguards.waive": "[witness, backup]",
     });
     const { scenario, safeguards, purchases } = result.recommendation!;
@@ -125,7 +128,10 @@ describe("a waived safeguard", () => {
   });
 
   it("is the way out where a constraint rules out a witness", () => {
-    const { recommendation, obstacle, unfit } = planOf(question("quorum", "", "sites: {third: false}", "maxNodes: 2"));
+    const { recommendation, obstacle, unfit } = planOf(
+      question("quorum", "", "sites: {third: false}", "maxNodes: 2"),
+      REQUIRED,
+    );
     expect(recommendation).toBeNull();
     expect(unfit.find(({ architecture }) => architecture === "quorum")!.why).toContain("no place for a witness");
     expect(obstacle!.waiver).toMatchObject({ safeguard: "fencing", to: "quorum/2/four-hour" });
