@@ -53,7 +53,7 @@ const mode = block({
 const failures = z
   .record(name, mode)
   .describe(
-    "Failure modes by name: exactly these. hardware, os, application, gray and flapping have presets: {hardware: {}}.",
+    "Failure modes by name: exactly these. hardware, os, application, gray, flapping and gpu have presets: {hardware: {}}.",
   );
 
 /** What ends a takeover that did not work; the first unless told. */

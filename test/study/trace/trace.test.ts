@@ -26,7 +26,7 @@ const pool = `architecture: active-active\nnodes: 3\nservice: {need: 2}\ntakeove
 const hardware = "node: {failures: {hardware: {life: 5y, repair: 4min}}}\n";
 const steady = "node: {failures: {hardware: {life: 1000y, repair: 4h}}}\n";
 const kubernetes = (workload: string) =>
-  `architecture: active-passive\nnodes: 3\ncoverage: 100%\nplatform: {name: kubernetes, settings: {workload: ${workload}}}\nnode: {failures: {hardware: {}}}\n`;
+  `architecture: active-passive\nnodes: 3\ncoverage: 100%\nplatform: {name: kubernetes, settings: {workload: ${workload}}}\nnode: {failures: {hardware: {}}}\nrepair: {lognormal: {mean: 6h, sigma: 0.6}}\n`;
 const strike = (faults: string, more = "") => `experiment: {faults: [${faults}]${more}}\n`;
 
 /** One situation each; the stories are in test/study/stories, rewritten with `npx vitest run test/study/trace/trace.test.ts -u`. */
