@@ -9,7 +9,7 @@ import type { Place, Sweep } from "./sweep.js";
 export type Row = Result & { readonly name: string; readonly at: Place };
 
 /** Places where no such cluster can be have no row. */
-export function rowsOf(answer: Result | Comparison | Sweep): Row[] {
+export function rowsOf(answer: Result | Pick<Comparison, "results"> | Sweep): Row[] {
   if ("points" in answer)
     return answer.points.flatMap(({ at, result }) => (result ? [{ ...result, at, name: placeText(at) }] : []));
   const results = "results" in answer ? answer.results : [answer];

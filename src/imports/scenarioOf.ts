@@ -38,10 +38,15 @@ export function changed(service: Service, { fields = {}, ...others }: Change = {
 }
 
 /** The scenario of some services: of one a cluster, of several a stack. Each value has the line it came from. */
-export function scenarioOf(services: readonly Service[], title: string, heading: readonly string[] = []): string {
+export function scenarioOf(
+  services: readonly Service[],
+  title: string,
+  heading: readonly string[] = [],
+  topFields: readonly Field[] = [],
+): string {
   const [first] = services;
   const fields = services.length === 1 && first!.design ? alone(first!) : inStack(services);
-  return commentedYaml([{ path: ["title"], value: title }, ...fields], heading);
+  return commentedYaml([{ path: ["title"], value: title }, ...topFields, ...fields], heading);
 }
 
 const alone = (service: Service): Field[] =>

@@ -6,6 +6,7 @@ import type { Format } from "../platforms/description/format.js";
 import { type LeftOut, Notes } from "../platforms/description/notes.js";
 import type { Service } from "../platforms/description/service.js";
 import { readScenario } from "../scenario/readScenario.js";
+import { findCloudEvidence } from "./cloud.js";
 import { inForce } from "./inForce.js";
 import { joined, type Told } from "./join.js";
 import { FILE_FORMATS } from "./registry.js";
@@ -19,6 +20,8 @@ export interface System {
   /** Those that the files only point to, and that are in no scenario. */
   readonly aside: readonly Service[];
   readonly leftOut: readonly LeftOut[];
+  /** Where and how the files show that the system runs in a cloud, if they do. */
+  readonly cloudEvidence: string | undefined;
 }
 
 export const formatOf = (source: Source): Format | undefined => FILE_FORMATS.find((one) => one.recognises(source));
@@ -49,6 +52,7 @@ export function systemIn(
     services: all.filter((service) => !aside.includes(service)),
     aside,
     leftOut: once(notes.leftOut),
+    cloudEvidence: findCloudEvidence(sources, all),
   };
 }
 

@@ -1,8 +1,10 @@
 import type { Imported, Review } from "../answers/review.js";
 import { type System, systemIn } from "../imports/system.js";
+import { quote } from "../notation/document/problem.js";
 import { sourceOf } from "../notation/source/source.js";
 import { parseDuration } from "../notation/units/duration.js";
-import { importedOf } from "../study/review/imported.js";
+import { ENVIRONMENTS, type EnvironmentName } from "../scenario/environment/environmentSchema.js";
+import { importSystem } from "../study/review/imported.js";
 import { review } from "../study/review/review.js";
 import { loadCatalogue } from "./catalogue.js";
 import { ScenarioError, wrongArgument } from "./given.js";
@@ -10,8 +12,17 @@ import { ScenarioError, wrongArgument } from "./given.js";
 /** The texts of a system's own files by their names: `{ "patroni.yml": text }`. */
 export type Files = Readonly<Record<string, string>>;
 
-/** The scenario that settings, manifests or plans describe, and what was understood of them. @throws ScenarioError */
-export const importFiles = (files: Files): Imported => importedOf(systemFrom(files));
+/**
+ * The scenario that settings, manifests or plans describe, and what was understood of them.
+ * @param options.environment the scenario's `environment`. Default: cloud where the files show one, otherwise datacenter.
+ * @throws ScenarioError
+ */
+export function importFiles(files: Files, options?: { readonly environment?: EnvironmentName }): Imported {
+  const environment = options?.environment;
+  if (environment !== undefined && !ENVIRONMENTS.includes(environment))
+    throw wrongArgument("environment", `${quote(environment)} is not one of ${ENVIRONMENTS.join(", ")}`);
+  return importSystem(systemFrom(files), environment);
+}
 
 /** Their findings, each with its computed effect. @param rto a failover that takes longer is one: "30s". @throws ScenarioError */
 export function reviewFiles(files: Files, rto?: string): Review {

@@ -58,12 +58,16 @@ export interface Row {
   /** Money a year for the whole design, without outages; `total` with them, null where they are not priced. */
   readonly infrastructure: number;
   readonly total: number | null;
+  /** Seconds a year to expect in production, and its 90% range; null with `environment: none`. */
+  readonly forecast: number | null;
+  readonly forecastLow: number | null;
+  readonly forecastHigh: number | null;
 }
 
 /** Results as a table, one row a design, for `console.table`, a data frame, or a chart of your own. */
 export function rows({ results }: Pick<Comparison, "results">): Row[] {
   const names = contenderNames(results);
-  return results.map(({ nodes, perService, cost }, i) => ({
+  return results.map(({ nodes, perService, cost, forecast }, i) => ({
     design: names[i]!,
     nodes,
     unavailability: perService.unavailability.mean,
@@ -73,5 +77,8 @@ export function rows({ results }: Pick<Comparison, "results">): Row[] {
     outages: perService.outagesPerYear.mean,
     infrastructure: cost.infrastructure,
     total: cost.total?.mean ?? null,
+    forecast: forecast?.perService.downtimePerYear.mean ?? null,
+    forecastLow: forecast?.perService.downtimePerYear.low ?? null,
+    forecastHigh: forecast?.perService.downtimePerYear.high ?? null,
   }));
 }

@@ -4,11 +4,23 @@ import type { Result } from "../answers/result.js";
 import { downOf, judged, leastDown, ofAny, type Row, rowsOf, verdictOf, warningsOf } from "../answers/rows.js";
 import { assumedCount } from "../notation/presets/assumption.js";
 import { availability, duration, rate, signed } from "../notation/words/numbers.js";
-import { counted } from "../notation/words/said.js";
+import { counted, said } from "../notation/words/said.js";
 import { wholeCost, yearlyCost } from "./answer/costText.js";
 import { describeDataLoss } from "./answer/lossWords.js";
 import { objectiveLines, painted, warningsText } from "./answer/verdictText.js";
-import { grounds, type Report, table, warningTexts } from "./page/report.js";
+import {
+  describeDifference,
+  describeEnvironments,
+  FORECAST_COLUMNS,
+  LARGEST_CAUSES,
+  listContext,
+  listMissingColumns,
+  listRiskNames,
+} from "./forecast/designs.js";
+import { buildDesignsSection } from "./forecast/report.js";
+import { formatRisk } from "./forecast/text.js";
+import { describeRisk, listRisks, listWarnings } from "./forecast/words.js";
+import { grounds, list, type Report, table, warningTexts } from "./page/report.js";
 import { objectiveTable } from "./page/resultReport.js";
 import { nameOf } from "./words/figureRows.js";
 import { assumptionLines } from "./words/groundsText.js";
@@ -28,6 +40,8 @@ import { cut, inBrief } from "./words/tenSeconds.js";
 
 /** Rows of verdicts and of all blocks, so that a warning still has room; designs beyond them are behind --details. */
 const ROWS = 15;
+/** Blank lines that can go before a design does. */
+const SPARE_LINES = 1;
 
 /**
  * The answer of `compare` in what a person reads in ten seconds: for which work, who meets what is asked, each service by itself, all of them
@@ -35,14 +49,44 @@ const ROWS = 15;
  */
 export const briefCompare = inBrief<Comparison>((comparison, paint, width) => {
   const assumed = assumedCount(comparison.results.flatMap(({ assumptions }) => assumptions));
-  const standing = verdicts(comparison, paint, width);
+  const standing = [...verdicts(comparison, paint, width), ...formatDesignsAtRisk(comparison, paint, width)];
+  const forecast = formatBriefForecast(comparison, ROWS - standing.length, paint, width);
   const body = [
     ...standing,
-    ...blocks(comparison, ROWS - standing.length, paint).map((line) => cut(line, width)),
+    ...forecast,
+    ...blocks(comparison, ROWS - standing.length - Math.max(0, forecast.length - SPARE_LINES), paint, width).map(
+      (line) => cut(line, width),
+    ),
     ...(assumed === null ? [] : [paint.dim(cut(assumed, width))]),
   ];
-  return { head: [paint.bold(cut(unitText(comparison), width))], warnings: warningsInAll(comparison), body };
+  const head = [paint.bold(cut(unitText(comparison), width))];
+  return {
+    head,
+    warnings: warningsInAll(comparison, listWarnings),
+    minWarningLines: forecast.length > 0 ? 4 : 1,
+    body,
+  };
 }, "differences with intervals, recovery times, assumptions");
+
+/** How much the choice matters in production; then the range, causes and environment, unless the designs need those rows. */
+function formatBriefForecast(comparison: Comparison, rows: number, paint: Paint, width: number): string[] {
+  const designs = rowsOf(comparison);
+  const sentence = said(describeDifference(designs)).flatMap((text) => wrapped(text, width, 2).map(paint.bold));
+  const context = listContext(designs).flatMap((text) => wrapped(`  ${text}`, width, 4));
+  const all = [...sentence, ...context, ""];
+  return context.length > 0 && all.length - SPARE_LINES + 2 * designs.length + 1 <= rows ? all : sentence;
+}
+
+/** The designs that meet a target which their forecast misses, grouped by those targets. */
+function formatDesignsAtRisk(comparison: Comparison, paint: Paint, width: number): string[] {
+  const rows = rowsOf(comparison);
+  const getTargets = (row: Row): string => listRiskNames(row).join(", ");
+  const groups = ofAny(rows, (row) => getTargets(row) || []).map((targets) => {
+    const names = rows.filter((row) => getTargets(row) === targets).map(({ name }) => name);
+    return `${names.length === rows.length ? "every design" : names.join(", ")} (${targets})`;
+  });
+  return groups.length === 0 ? [] : formatRisk(`in production: ${groups.join("; ")}`, paint, width);
+}
 
 /** A line for the designs that meet every objective, one for those that miss some, one for what is too close to tell. */
 function verdicts(comparison: Comparison, paint: Paint, width: number): string[] {
@@ -58,31 +102,46 @@ function verdicts(comparison: Comparison, paint: Paint, width: number): string[]
 }
 
 /** One interval a row is enough, that of the downtime. */
-const OF_EACH = [
-  bare(ofService("availability")),
-  ofService("downtimePerYear"),
-  bare(ofService("outagesPerYear")),
-  bare(BACK_WITHIN),
-];
+const DOWNTIME = [bare(ofService("availability")), ofService("downtimePerYear")];
+const OUTAGES = [bare(ofService("outagesPerYear")), bare(BACK_WITHIN)];
+
+/** The figures of one service of each design. The last columns give way to those of the forecast where not all fit. */
+function formatEachService(designs: readonly (Result & { readonly name: string })[], width: number): string[] {
+  const added = listMissingColumns(designs);
+  const format = (count: number): string[] =>
+    columns(sideBySide(designs, named(), ...DOWNTIME, ...added, ...OUTAGES.slice(0, count)));
+  let count = OUTAGES.length;
+  while (added.length > 0 && count > 0 && format(count).some((line) => line.length > width)) count--;
+  return format(count);
+}
+
 const OF_ALL: readonly Column<Purchase>[] = [
   bare(["all up at once", ({ allUp }) => availability(allUp.unavailability)]),
   ["not all up, a year", ({ allUp }) => duration(allUp.downtimePerYear)],
 ];
 const COST: Column<Purchase> = ["costs a year", ({ cost }) => yearlyCost(cost)];
 
-function blocks(comparison: Comparison, rows: number, paint: Paint): string[] {
+/** Says what the figures of a table cover, apart from its columns of the forecast. */
+function describeScope(results: readonly Result[]): string {
+  const modeled = results.filter(({ forecast }) => forecast?.isModeled).length;
+  if (modeled === 0) return " (cluster alone, except in production)";
+  return modeled === results.length ? " (with the environment)" : " (with the environment where it is set)";
+}
+
+function blocks(comparison: Comparison, rows: number, paint: Paint, width: number): string[] {
   const { results, unit } = comparison;
   const purchases = purchasesOf(comparison);
   // A design has two rows, and one is kept for an alternative.
   const main = purchases.filter(({ alternative }) => !alternative).slice(0, Math.floor((rows - 1) / 2));
   const designs = main.map(({ design, name }) => ({ ...results[design]!, name }));
-  const each = columns(sideBySide(designs, named(), ...OF_EACH));
+  const each = formatEachService(designs, width);
+  const scope = results.some(({ forecast }) => forecast) ? describeScope(results) : "";
   if (unit.services === 1) {
     const costs = columns(sideBySide(main, named(), NODES, COST));
-    return [paint.bold("The service"), ...each, "", paint.bold("What it takes"), ...costs];
+    return [paint.bold("The service") + scope, ...each, "", paint.bold("What it takes"), ...costs];
   }
   return [
-    paint.bold("Each service by itself"),
+    paint.bold("Each service by itself") + scope,
     ...each,
     paint.bold(`All ${unit.services} services together`),
     ...columns(sideBySide(main, named(), NODES, ...OF_ALL, COST)),
@@ -106,6 +165,7 @@ const DESIGN = 18;
 export const compareText = inSections<Comparison>(
   (comparison, paint) => [paint.bold(unitText(comparison))],
   (comparison, paint, width) => warningsText({ warnings: warningsInAll(comparison) }, paint, width),
+  formatForecasts,
   eachText,
   (comparison) => columns(sideBySide(rowsOf(comparison), named(), ...COMPARED_COLUMNS)),
   (comparison, paint) => [paint.bold("All of them together"), ...columns(togetherRows(comparison))],
@@ -115,13 +175,27 @@ export const compareText = inSections<Comparison>(
   ({ results }, paint, width) => titled(paint.bold("Notes"), listed(notesOfPlatforms(results), width)),
 );
 
+/** Both numbers of each design, and how much the choice matters in production. */
+function formatForecasts(comparison: Comparison, paint: Paint, width: number): string[] {
+  const rows = rowsOf(comparison);
+  const environments = describeEnvironments(rows);
+  if (environments === undefined) return [];
+  return [
+    paint.bold("Downtime per year and service"),
+    ...columns(sideBySide(rows, named(), ...FORECAST_COLUMNS)),
+    ...columns(sideBySide(rows, named(), LARGEST_CAUSES)),
+    ...said(describeDifference(rows), environments).flatMap((text) => wrapped(`  ${text}`, width, 4)),
+  ];
+}
+
 /** Each objective of each design. */
 const objectivesIn = (comparison: Comparison) =>
   rowsOf(comparison).flatMap(({ name, objectives }) => objectives.map((one) => ({ ...one, design: name })));
 
-function objectivesText(comparison: Comparison, paint: Paint): string[] {
+function objectivesText(comparison: Comparison, paint: Paint, width: number): string[] {
   const all = objectivesIn(comparison).map((one) => ({ ...one, name: `${one.design}: ${one.name}` }));
-  return titled(paint.bold("Objectives"), objectiveLines(all, paint));
+  const risks = formatDesignsAtRisk(comparison, paint, width - 2).map((line) => `  ${line}`);
+  return titled(paint.bold("Objectives"), [...objectiveLines(all, paint), ...risks]);
 }
 
 /** Where the terminal is too narrow for the table, each architecture gets lines of its own. */
@@ -132,8 +206,8 @@ function eachText({ results }: Comparison, paint: Paint, width: number): string[
 }
 
 /** Each warning once, with the designs it concerns. */
-const warningsInAll = (comparison: Comparison): Result["warnings"] =>
-  warningsOf(rowsOf(comparison)).map(({ code, text, of }) => ({
+const warningsInAll = (comparison: Comparison, select = ({ warnings }: Row) => warnings): Result["warnings"] =>
+  warningsOf(rowsOf(comparison).map((row) => ({ ...row, warnings: select(row) }))).map(({ code, text, of }) => ({
     code,
     text: `${ofAny(of, ({ name }) => name).join(", ")}: ${text}`,
   }));
@@ -250,14 +324,32 @@ export function comparisonReport(comparison: Comparison): Report {
   const ofEach = (...columns: Column<Row>[]) => table(sideBySide(rows, ...columns), true);
   const { best, alike } = leastDown(rows);
   const doubt = alikeText(alike.map(({ name }) => name));
+  const risks = rows.flatMap(({ name, forecast }) =>
+    listRisks(forecast).map((risk) => `${name}, ${describeRisk(risk)}`),
+  );
   const asked = objectiveTable(objectivesIn(comparison), ["", ({ design }) => design]);
   return {
     title: `${rows.map(({ name }) => name).join(", ")}: which is down least?`,
-    verdict: { standing: "open", text: `Down least is ${best.name}, ${duration(downOf(best), " a year")}${doubt}.` },
-    facts: rows.map((row) => [row.name, availability(row.perService.unavailability), duration(downOf(row), "/year")]),
-    warnings: warningTexts(warningsInAll(comparison)),
+    verdict: {
+      standing: "open",
+      text: said(
+        `Down least is ${best.name}, ${duration(downOf(best), " a year")}${doubt}.`,
+        describeDifference(rows),
+      ).join(" "),
+    },
+    facts: rows.map((row) => [
+      row.name,
+      availability(row.perService.unavailability),
+      duration(downOf(row), "/year"),
+      ...listMissingColumns(rows).map(([heading, cell]) => `${cell(row)} ${heading}`),
+    ]),
+    warnings: warningTexts(warningsInAll(comparison, listWarnings)),
     sections: {
-      objectives: asked.length > 0 ? asked : ["No objective was stated: the designs are compared, not judged."],
+      forecast: buildDesignsSection(rows),
+      objectives:
+        asked.length > 0
+          ? [...asked, ...list("Met by the cluster, but at risk in production:", risks)]
+          : ["No objective was stated: the designs are compared, not judged."],
       architecture: [
         `${unitText(comparison)}.`,
         { chart: "downtime" },

@@ -31,15 +31,18 @@ export const csvText = (rows: readonly (readonly Cell[])[]): string =>
 function figureRows(value: unknown, path: string): Cell[][] {
   if (typeof value === "number") return [[path, value, null, null, null]];
   if (typeof value !== "object" || value === null) return [];
-  if (isEstimate(value)) return [[path, value.mean, value.low, value.high, value.level]];
+  if (isEstimate(value)) return [[path, value.mean, value.low, value.high, value.level ?? FORECAST_LEVEL]];
   return Object.entries(value).flatMap(([key, part]) => {
     const place = Array.isArray(value) ? `[${key}]` : path === "" ? key : `.${key}`;
     return figureRows(part, path + place);
   });
 }
 
-function isEstimate(value: object): value is Estimate {
-  return "mean" in value && "low" in value && "high" in value && "level" in value;
+/** The ranges of a production forecast have no level of their own. */
+const FORECAST_LEVEL = 0.9;
+
+function isEstimate(value: object): value is Omit<Estimate, "level"> & { readonly level?: number } {
+  return "mean" in value && "low" in value && "high" in value;
 }
 
 /** A text that a spreadsheet would take for a formula, made a text again; numbers stay. */

@@ -9,6 +9,16 @@ import { said } from "../notation/words/said.js";
 import { lastsRow, told } from "./answer/briefText.js";
 import { costWithOutages } from "./answer/costText.js";
 import { briefVerdicts, rtoRows, warningsText } from "./answer/verdictText.js";
+import { buildForecastSection, listForecastFacts } from "./forecast/report.js";
+import {
+  formatAssumptions,
+  formatCauses,
+  formatFiguresHeading,
+  formatRisks,
+  formatSummary,
+  selectWarnings,
+} from "./forecast/text.js";
+import { listWarnings } from "./forecast/words.js";
 import { grounds, list, type Report, table, warningTexts } from "./page/report.js";
 import { judgement, objectiveTable } from "./page/resultReport.js";
 import { figureRows, KEYS } from "./words/figureRows.js";
@@ -26,14 +36,19 @@ const HEADLINES = ["availability", "nines", "downtimePerYear", "downtimePerMonth
 /** The answer about a stack in what a person reads in ten seconds: end to end first, then the services that cost users most. */
 export const briefStack = inBrief<StackResult>((result, paint, width) => {
   const most = Object.entries(result.services).sort(([, a], [, b]) => b.wouldSave - a.wouldSave);
-  const judged = briefVerdicts(result.objectives, paint, width);
+  const judged = [...briefVerdicts(result.objectives, paint, width), ...formatRisks(result, paint, width, 1)];
+  const summary = formatSummary(result, paint, width);
   const whole = [
+    ...(summary.length > 0 ? [...summary, ""] : []),
     ...judged,
     ...(judged.length > 0 ? [""] : []),
+    ...formatFiguresHeading(result),
     ...told([...endToEndRows(result), ...briefCost(result.cost)], width),
     ...shortened(singleLines(result, width), 3, width),
   ];
-  const room = Math.min(SERVICES, linesAt(width) - FRAME - whole.length - Math.min(1, result.warnings.length));
+  // Beside a forecast, blank lines give way to services.
+  const taken = result.forecast ? whole.filter((line) => line !== "").length - 2 : whole.length;
+  const room = Math.min(SERVICES, linesAt(width) - FRAME - taken - Math.min(1, listWarnings(result).length));
   const rest = most.length > room ? most.splice(Math.max(1, room - 1)).length : 0;
   const body = [
     ...whole,
@@ -43,15 +58,18 @@ export const briefStack = inBrief<StackResult>((result, paint, width) => {
     "",
     cut(said(madeBy(result), assumedCount(result.assumptions)).join("; "), width),
   ];
-  return { head: headOf(result, paint, width), warnings: result.warnings, body };
+  return { head: headOf(result, paint, width), ...selectWarnings(result), body };
 }, "every service, assumption and note");
 
 /** The same with everything that there is to say. */
 export const stackText = inSections<StackResult>(
   (result, paint, width) => [...headOf(result, paint, width), ...warningsText(result, paint, width)],
+  formatSummary,
+  formatCauses,
   (result, paint, width) => [
     paint.bold("End to end"),
     ...briefVerdicts(result.objectives, paint, width),
+    ...formatRisks(result, paint, width),
     ...told([...endToEndRows(result), ...otherRows(result), ...stackCostRows(result.cost)]),
     ...singleLines(result, width),
   ],
@@ -66,6 +84,7 @@ export const stackText = inSections<StackResult>(
     ...titled(paint.bold("Not modelled"), listed(result.notModelled, width)),
     ...titled(paint.bold("Notes"), listed([...result.notes, madeBy(result)], width)),
   ],
+  formatAssumptions,
 );
 
 function headOf({ scenario, understood }: StackResult, paint: Paint, width: number): string[] {
@@ -164,9 +183,10 @@ export function stackReport(result: StackResult): Report {
   return {
     title: scenario,
     verdict: judgement(result),
-    facts: endToEndRows(result),
-    warnings: warningTexts(result.warnings),
+    facts: [...listForecastFacts(result), ...endToEndRows(result)],
+    warnings: warningTexts(listWarnings(result)),
     sections: {
+      forecast: buildForecastSection(result),
       objectives: [...objectiveTable(objectives), ...(rto ? table(rtoRows(rto)) : [])],
       architecture: [
         `${understood}.`,

@@ -4,9 +4,12 @@ import type { Sweep } from "../answers/sweep.js";
 import { nines } from "../kernel/estimators/estimates.js";
 import { parseDuration } from "../notation/units/duration.js";
 import { duration, sum } from "../notation/words/numbers.js";
+import { said } from "../notation/words/said.js";
 import { meanCost, wholeCost } from "./answer/costText.js";
 import { warningsText } from "./answer/verdictText.js";
 import { type Cell, csvText } from "./csv.js";
+import { describeEnvironments, listMissingColumns, listRiskNames } from "./forecast/designs.js";
+import { listWarnings } from "./forecast/words.js";
 import { grounds, list, type Report, table, warningTexts } from "./page/report.js";
 import { COMPARED, nameOf } from "./words/figureRows.js";
 import { columns, inSections, listed, type Style, titled, wrapped } from "./words/layout.js";
@@ -31,6 +34,7 @@ export function sweepCsv({ vary, points }: Sweep): string {
     "infrastructure",
     "objectives",
     ...COMPARED.flatMap(columnsOf),
+    ...columnsOf("forecast.downtimePerYear"),
   ];
   const rows = points.map(({ at, result }): Cell[] => [
     ...vary.map(({ name }) => at[name]!),
@@ -39,13 +43,14 @@ export function sweepCsv({ vary, points }: Sweep): string {
     result?.cost.infrastructure ?? null,
     result && verdictOf(result),
     ...COMPARED.flatMap((key) => cellsOf(result && (result[key] as Estimate | null))),
+    ...cellsOf(result?.forecast?.perService.downtimePerYear ?? null),
   ]);
   return csvText([head, ...rows]);
 }
 
 const columnsOf = (name: string): string[] => [name, `${name}.low`, `${name}.high`];
 
-const cellsOf = (estimate: Estimate | null): Cell[] =>
+const cellsOf = (estimate: Omit<Estimate, "level"> | null): Cell[] =>
   estimate ? [estimate.mean, estimate.low, estimate.high] : [null, null, null];
 
 /** A sweep for people: the cheapest that will do, or the ends of the downtime; then a row a place, per service. */
@@ -56,7 +61,10 @@ export function sweepText(sweep: Sweep, style: Style): string {
       ...valleyTexts(sweep, rows).flatMap((text) => wrapped(text, width, 2)),
       ...warningsText({ warnings: everywhere(rows) }, paint, width),
     ],
-    (rows) => columns(placeRows(sweep, rows)),
+    (rows, _, width) => [
+      ...columns(placeRows(sweep, rows)),
+      ...said(describeEnvironments(rows)).flatMap((text) => wrapped(text, width, 2)),
+    ],
     (_, paint, width) => titled(paint.bold("Not possible"), listed(impossibleIn(sweep), width)),
   )(rowsOf(sweep), style);
 }
@@ -71,7 +79,9 @@ function headline(rows: readonly Row[]): string {
   const [cheapest] = met.sort((a, b) => meanCost(a.cost) - meanCost(b.cost));
   if (cheapest) {
     const price = sum(meanCost(cheapest.cost), cheapest.cost.currency);
-    return `The cheapest of the ${met.length} that meet what is asked: ${cheapest.name}, ${price} a year.`;
+    const risks = listRiskNames(cheapest);
+    const caveat = risks.length > 0 ? ` At risk in production: ${risks.join(", ")}.` : "";
+    return `The cheapest of the ${met.length} that meet what is asked: ${cheapest.name}, ${price} a year.${caveat}`;
   }
   const sorted = rows.toSorted((a, b) => (downOf(a).mean ?? 0) - (downOf(b).mean ?? 0));
   const told = (row: Row) => `${duration(downOf(row))} (${row.name})`;
@@ -101,7 +111,9 @@ function sizeOf(value: string): number {
 
 /** Warnings that hold wherever one looks. */
 const everywhere = (rows: readonly Row[]): Result["warnings"] =>
-  warningsOf(rows).filter(({ of }) => of.length === rows.length);
+  warningsOf(rows.map((row) => ({ ...row, warnings: listWarnings(row) }))).filter(
+    ({ of }) => of.length === rows.length,
+  );
 
 /** A row a place, under what its columns are. */
 const placeRows = ({ vary }: Sweep, rows: readonly Row[]): string[][] =>
@@ -110,11 +122,15 @@ const placeRows = ({ vary }: Sweep, rows: readonly Row[]): string[][] =>
     ...vary.map(({ name }): Column<Row> => [name, ({ at }) => at[name]!]),
     [nameOf("nines"), ({ perService }) => brief(nines(perService.unavailability))],
     ofService("downtimePerYear"),
+    ...listMissingColumns(rows),
     [`${nameOf("outagesPerYear")} a year`, ({ perService }) => brief(perService.outagesPerYear)],
     ...COMPARED_COLUMNS.map(bare),
     ["costs a year", ({ cost }) => wholeCost(cost)],
-    ...(rows.some(isJudged) ? [["objectives", verdictOf] as const] : []),
+    ...(rows.some(isJudged) ? [["objectives", formatVerdict] as const] : []),
   );
+
+const formatVerdict = (row: Row): string =>
+  verdictOf(row) === "met" && listRiskNames(row).length > 0 ? "met, at risk" : verdictOf(row);
 
 /** Without its interval, of which one a row is enough. */
 const brief = ({ mean, low, high }: Estimate): string =>
@@ -140,11 +156,12 @@ export function sweepReport(sweep: Sweep): Report {
         { chart: "sweep" },
         "Every combination, figures per service:",
         ...table(placeRows(sweep, rows), true),
+        ...said(describeEnvironments(rows)),
         ...list("Not possible:", impossibleIn(sweep)),
       ],
       ...grounds(
         // Notes differ from place to place: --json has them.
-        rows.map(({ assumptions, notModelled }) => ({ assumptions, notModelled, notes: [] })),
+        rows.map(({ assumptions, notModelled, forecast }) => ({ assumptions, notModelled, forecast, notes: [] })),
         "All combinations met the same failures, so that neighbours differ by what is varied more surely than each is known by itself.",
       ),
     },

@@ -26,7 +26,7 @@ export const isLong = true;
 export const describe = "several architectures, or several scenarios, on the same failures";
 
 export const builder = (yargs: Argv): Argv =>
-  withOutputFlags(withAskFlags(withScenarioFlags(yargs)), ["downtime", "cost"])
+  withOutputFlags(withAskFlags(withScenarioFlags(yargs)), ["downtime", "cost", "forecast"])
     .positional("others", { type: "string", array: true, describe: "more scenario files" })
     .example("$0 compare --arch active-passive,n+1", "two architectures, each with its own number of nodes")
     .example("$0 compare a.yaml b.yaml --chart both.svg", "two scenarios, with a chart");

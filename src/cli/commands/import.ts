@@ -4,8 +4,10 @@ import { importSchema } from "../../answers/review.js";
 import { inputProblem } from "../../library/inputProblems.js";
 import { understoodText } from "../../report/review/reviewText.js";
 import { quoted } from "../../report/words/groundsText.js";
-import { importedOf } from "../../study/review/imported.js";
-import { text, yesNo } from "../flags/given.js";
+import { wrapped } from "../../report/words/layout.js";
+import { ENVIRONMENTS, type EnvironmentName } from "../../scenario/environment/environmentSchema.js";
+import { chooseEnvironment, importSystem } from "../../study/review/imported.js";
+import { oneOf, text, yesNo } from "../flags/given.js";
 import { withServiceFlag } from "../flags/scenarioFlags.js";
 import { isForeign } from "../foreign.js";
 import { findingsIn, systemOf } from "../imported.js";
@@ -20,6 +22,10 @@ export const describe = "write the scenario that settings, manifests or plans de
 export const builder = (yargs: Argv): Argv =>
   withServiceFlag(yargs)
     .positional("files", { type: "string", array: true, describe: "the files of one system", demandOption: true })
+    .option("environment", {
+      ...text("Scenario:", "where it runs; default: cloud if the files show one, otherwise datacenter"),
+      ...oneOf(ENVIRONMENTS),
+    })
     .option("out", text("Output:", "write the scenario to this .yaml file, instead of printing it"))
     .option("json", yesNo("Output:", "print what was understood, and the scenario, as JSON"))
     .example("$0 import haproxy.cfg keepalived.conf patroni.yml --out cluster.yaml", "three files, one system");
@@ -32,10 +38,15 @@ export async function handler(flags: Record<string, unknown>): Promise<number> {
       throw inputProblem(file, "is a scenario already, or holds too little to tell", `hasim check ${quoted(file)}`);
   }
   const system = systemOf(files, flags.service);
-  const imported = importedOf(system);
+  const environment = flags.environment as EnvironmentName | undefined;
+  const imported = importSystem(system, environment);
+  const { name, why } = chooseEnvironment(system, environment);
+  const chosen = `  environment: ${name} (${why})${environment ? "" : "; --environment changes it"}`;
   await conclude([out && (() => writeWhole(out, imported.scenario))], () =>
     told(flags, imported, inJson(importSchema), (read, { width }) =>
-      out ? `${understoodText(read, findingsIn(system), [], width)}Next: hasim run ${quoted(out)}\n` : read.scenario,
+      out
+        ? `${understoodText(read, findingsIn(system), [], width)}${wrapped(chosen, width, 4).join("\n")}\nNext: hasim run ${quoted(out)}\n`
+        : read.scenario,
     ),
   );
   return Exit.DONE;

@@ -35,7 +35,17 @@ export const isLong = true;
 export const describe = "simulate one architecture: availability, downtime and why, recovery times, cost";
 
 /** Of a cluster; of a stack the services and some of these. */
-export const CHARTS = ["causes", "outages", "years", "levers", "layout", "failover", "checkpoints", "services"];
+export const CHARTS = [
+  "causes",
+  "outages",
+  "years",
+  "levers",
+  "layout",
+  "failover",
+  "checkpoints",
+  "services",
+  "forecast",
+];
 
 export const builder = (yargs: Argv): Argv => withShardFlags(withRunFlags(yargs));
 

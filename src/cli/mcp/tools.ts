@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { compareSchema } from "../../answers/comparison.js";
+import { forecast } from "../../answers/forecast.js";
 import { planSchema } from "../../answers/plan.js";
 import { problemsSchema } from "../../answers/problems.js";
 import { resultSchema } from "../../answers/result.js";
@@ -38,6 +39,7 @@ const asked = flags(
   "capacity-per-node",
   "state",
   "prices",
+  "environment",
   "seed",
 );
 const ofCluster = given.extend({
@@ -60,13 +62,15 @@ const figures = resultSchema
     cost: z
       .object({ infrastructure: z.number(), outage: estimate.nullable(), currency: z.string() })
       .describe("A year."),
+    forecast: forecast.omit({ assumptions: true }).nullish().describe("What to expect in production."),
   });
 
 const times = z.object({ mean: estimate, p95: estimate }).nullish();
 
 export const TOOLS: Readonly<Record<string, Tool>> = {
   run: {
-    description: "Availability, downtime and its causes, and cost of one cluster or a stack of services.",
+    description:
+      "Availability, downtime and its causes, a production forecast, and cost of one cluster or a stack of services.",
     takes: ofCluster,
     gives: figures,
   },
@@ -109,7 +113,7 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
   },
   import: {
     description: "The scenario that a system's own files describe, each value with its line.",
-    takes: given,
+    takes: given.extend({ environment: one("Where it runs: cloud, datacenter, server-room or none.") }),
     gives: importSchema,
   },
 };

@@ -36,6 +36,9 @@ export const terraformConfig: Format = {
   read: (sources, notes) => sources.flatMap((source) => servicesIn(source, notes)),
 };
 
+/** What a plan leaves out unless its scenario has a cloud environment. */
+export const REGION_LOSS = "the loss of a whole region";
+
 const READERS = new Map(Object.entries({ ...AWS, ...AWS_DATABASES, ...AZURE, ...GOOGLE }));
 const ROLES: readonly Tier["role"][] = ["database", "kubernetes", "machines"];
 
@@ -132,5 +135,5 @@ function leaveOut(own: readonly Resource[], tiers: readonly Read[], notes: Notes
       spot[0].at,
       `${someOf(spot.map(({ address }) => address))}: that the provider takes spot or preemptible machines back`,
     );
-  notes.leaveOut(tiers[0]!.at, "the loss of a whole region");
+  notes.leaveOut(tiers[0]!.at, REGION_LOSS);
 }

@@ -47,6 +47,18 @@ const AVAILABILITY = {
 };
 const DOWNTIME_COST = { question: "What does an outage cost?", comment: "per time of it", answer: "$500/h" };
 
+const ENVIRONMENT: Step = {
+  path: ["environment"],
+  question: "Where does it run?",
+  comment: "cloud, datacenter, server-room or none: adds site, network and release outages",
+  answer: [
+    { value: "datacenter", label: "in a datacenter, with redundant power and cooling" },
+    { value: "cloud", label: "in a public cloud" },
+    { value: "server-room", label: "in a server room of an office or a campus" },
+    { value: "none", label: "leave that out: count only failures of the cluster" },
+  ],
+};
+
 const KIND = "needs.services.0.kind";
 const MOST_SITES = "needs.sites.max";
 
@@ -116,6 +128,7 @@ const PLAN: readonly Step[] = [
       { value: "batch", label: "it computes something now and then, as a report at night" },
     ],
   },
+  ENVIRONMENT,
   {
     path: service("count"),
     question: "How many such services are there?",
@@ -177,6 +190,7 @@ const RUN: readonly Step[] = [
     comment: "spares included",
     answer: "3",
   },
+  ENVIRONMENT,
   {
     path: ["objectives", "rto"],
     ...RTO,

@@ -4,6 +4,7 @@ import { spansSites } from "../../cluster/traits.js";
 import { InputProblems, problemsIn } from "../../library/inputProblems.js";
 import { PLATFORMS, type Platform, platformNamed } from "../../platforms/registry.js";
 import { valueAt } from "../../scenario/document.js";
+import { ENVIRONMENTS } from "../../scenario/environment/environmentSchema.js";
 import { overlaid } from "../../scenario/overrides.js";
 import { rewritten } from "../../scenario/rewritten.js";
 import type { Scenario } from "../../scenario/scenario.js";
@@ -24,9 +25,11 @@ export interface Control {
 }
 
 const NONE = "none";
+/** The choice of no `environment:` key, with which a typical one counts only in the forecast. */
+const TYPICAL = "typical (forecast only)";
 const WITNESS = "with a witness";
 /** Of a stack these are said once, beside its services. */
-const OF_THE_WHOLE = ["seed", "downtimeCost"];
+const OF_THE_WHOLE = ["seed", "downtimeCost", "environment"];
 
 /** Seconds of silence after which a node is taken for dead. */
 export function timeoutOf({ experiment }: Scenario): number {
@@ -34,7 +37,7 @@ export function timeoutOf({ experiment }: Scenario): number {
   return Number((heartbeats ? heartbeats.every * heartbeats.misses : detection.mean).toPrecision(6));
 }
 
-/** The controls of the cluster on the stage, the five that matter most first. */
+/** The controls of the cluster on the stage, the six that matter most first. */
 export function controlsOf(scenario: Scenario, cluster: Draft, whole: Draft): Control[] {
   const { architecture, spec, platform, assumptions, experiment } = scenario;
   const design = architectureNamed(architecture)!;
@@ -87,6 +90,7 @@ export function controlsOf(scenario: Scenario, cluster: Draft, whole: Draft): Co
       ...slider("timeout", "Time-out", timeoutOf(scenario), 20 * beat, beat, " s"),
       fixed: platform && "the platform's, under More settings",
     },
+    choice("environment", "Environment", whole.environment ?? TYPICAL, [TYPICAL, ...ENVIRONMENTS]),
     choice("quorum", "Quorum", quorum, [usual, "majority", WITNESS]),
     choice("fencing", "Fencing", cluster.fencing ? "on" : NONE, [NONE, "on"]),
     field("takeover", "A takeover lasts"),
@@ -135,6 +139,9 @@ const SETTERS: Readonly<Record<string, (cluster: Draft, value: string, now: Scen
   },
   platform(cluster, name) {
     cluster.platform = name === NONE ? undefined : { name };
+  },
+  environment(whole, name) {
+    whole.environment = name === TYPICAL ? undefined : name;
   },
   nodes: (cluster, value) => setNodes(cluster, Number(value)),
   sites(cluster, value, { spec, architecture }) {

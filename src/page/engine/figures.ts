@@ -6,6 +6,7 @@ import { varied } from "../../library/varied.js";
 import { printableAnswer } from "../../notation/document/printable.js";
 import { YEAR } from "../../notation/units/duration.js";
 import { briefText } from "../../report/answer/briefText.js";
+import { listWarnings } from "../../report/forecast/words.js";
 import { briefStack } from "../../report/stack.js";
 import type { Scenario } from "../../scenario/scenario.js";
 import { answer } from "../../study/answer.js";
@@ -16,7 +17,10 @@ import { type Draft, draftOf, PLAIN, read } from "./draft.js";
 
 /** What the page tells of the years. Unavailability, downtime and outages are those of one service. */
 export interface Figures
-  extends Pick<Result, "unavailability" | "downtimePerYear" | "outagesPerYear" | "objectives" | "warnings"> {
+  extends Pick<
+    Result,
+    "unavailability" | "downtimePerYear" | "outagesPerYear" | "objectives" | "warnings" | "forecast"
+  > {
   readonly name: string;
   /** What its scenario says beyond that, field by field: it tells designs of one name apart. */
   readonly fields: readonly string[];
@@ -38,7 +42,14 @@ export function figuresOf(text: string, limit?: Partial<Ask>): Figures {
   const stack = stackIn(asked);
   if (stack) {
     const result = answerStack(stack, ask);
-    const figures = { ...result, name: result.understood, fields, services: 1, falseFailovers: 0 };
+    const figures = {
+      ...result,
+      warnings: listWarnings(result),
+      name: result.understood,
+      fields,
+      services: 1,
+      falseFailovers: 0,
+    };
     if (limit) return figures;
     return {
       ...figures,
@@ -47,7 +58,7 @@ export function figuresOf(text: string, limit?: Partial<Ask>): Figures {
   }
   const question = questionIn(asked);
   const found = answer(question.scenario, question.design, ask);
-  const { architecture, understood, perService, cost, objectives, warnings } = found;
+  const { architecture, understood, perService, cost, objectives, forecast } = found;
   const name = `${architecture}: ${understood}`;
   const figures = {
     ...perService,
@@ -55,7 +66,8 @@ export function figuresOf(text: string, limit?: Partial<Ask>): Figures {
     fields,
     cost,
     objectives,
-    warnings,
+    warnings: listWarnings(found),
+    forecast,
     falseFailovers: falseFailoversOf(question.scenario),
   };
   if (limit) return figures;

@@ -112,7 +112,8 @@ function takesQuorum(architecture: string): boolean {
 
 /** A cluster with its experiment, to be played once and not judged. Faults are left out that find nothing to strike in it. */
 function drilled(cluster: Draft, setting: Setting): Question & { drill: string; faults: readonly Fault[] } {
-  const { expect, drill: _, objectives, experiment = {}, ...design } = cluster;
+  // The environment counts over the years; on the stage only the faults that are injected happen.
+  const { expect, drill: _, objectives, environment, experiment = {}, ...design } = cluster;
   const { trials, thresholds, steadyState, lasts, faults: own, ...how } = experiment;
   const faults: readonly Fault[] = setting.faults?.length ? setting.faults : (own ?? [FIRST_FAILURE]);
   const drill = rewritten(

@@ -1,6 +1,16 @@
 import { useRef } from "preact/hooks";
+import type { Forecast } from "../../answers/forecast.js";
 import { availability, duration, money, rate, sum } from "../../notation/words/numbers.js";
 import { counted } from "../../notation/words/said.js";
+import {
+  describeLargestCauses,
+  describeRisk,
+  formatClusterDowntime,
+  formatProduction,
+  formatRange,
+  listRisks,
+  nameEnvironment,
+} from "../../report/forecast/words.js";
 import type { Figures } from "../engine/figures.js";
 import type { Play } from "../engine/play.js";
 import { before } from "../state/player.js";
@@ -28,6 +38,13 @@ export function Answer({ play }: { play: Play }) {
         Over the years{whose} {!found?.printed && !refusal && <small>{found ? "rough, refining…" : "working…"}</small>}
       </h2>
       {refusal && <p class="complaint">{refusal}</p>}
+      {last.current?.forecast && (
+        <BothNumbers
+          forecast={last.current.forecast}
+          modeled={last.current.downtimePerYear}
+          subject={play.services.length > 0 ? "stack" : "cluster"}
+        />
+      )}
       {last.current && <Headlines {...last.current} />}
       <p class="change" role="status" aria-busy={wanted.value !== undefined}>
         {found && changeTold(play, found)}
@@ -39,6 +56,11 @@ export function Answer({ play }: { play: Play }) {
               <b class={VERDICTS[verdict]}>{verdict}</b> {name}: asked {asked}, got {got}
             </p>
           ))}
+          {listRisks(found.forecast).map((risk) => (
+            <p key={risk.name} class="verdict">
+              <b class="doubt">at risk</b> {describeRisk(risk)}
+            </p>
+          ))}
           <details>
             <summary>
               Why{found.warnings.length > 0 && `, ${counted(found.warnings.length, "warning")}`}, and what is assumed
@@ -48,6 +70,33 @@ export function Answer({ play }: { play: Play }) {
         </>
       )}
     </div>
+  );
+}
+
+/** The downtime of the cluster alone beside what to expect in production, and a heading for the figures that follow. */
+function BothNumbers({
+  forecast,
+  modeled,
+  subject,
+}: {
+  forecast: Forecast;
+  modeled: Figures["downtimePerYear"];
+  subject: string;
+}) {
+  return (
+    <>
+      <dl class="forecast">
+        <Figure name={`downtime/year, ${subject} alone`} told={formatClusterDowntime(forecast, modeled)} />
+        <Figure
+          name="expected in production"
+          told={`${formatProduction(forecast)} (90% range ${formatRange(forecast)})`}
+        />
+      </dl>
+      <p class="causes">
+        Largest causes in a typical {nameEnvironment(forecast)}: {describeLargestCauses(forecast, subject)}.
+      </p>
+      <h3>{forecast.isModeled ? "With" : "Without"} the environment</h3>
+    </>
   );
 }
 

@@ -1,4 +1,5 @@
 import { duration, sum } from "../../notation/words/numbers.js";
+import { CLUSTER_ALONE, formatClusterDowntime, formatProduction, IN_PRODUCTION } from "../../report/forecast/words.js";
 import type { Figures } from "../engine/figures.js";
 import type { Play } from "../engine/play.js";
 import { show } from "../state/changes.js";
@@ -79,6 +80,13 @@ function Chart({ all, current }: { all: readonly string[]; current: string }) {
                     most={longest}
                     told={`${duration(found.downtimePerYear)}${found.printed ? "" : ", rough"}`}
                   />
+                )}
+                {found?.forecast && (
+                  <small class="other">
+                    {found.forecast.isModeled
+                      ? `${CLUSTER_ALONE}: ${formatClusterDowntime(found.forecast, found.downtimePerYear)}`
+                      : `${IN_PRODUCTION}: ${formatProduction(found.forecast)}`}
+                  </small>
                 )}
               </td>
               <td>

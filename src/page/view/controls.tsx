@@ -5,7 +5,7 @@ import type { Play } from "../engine/play.js";
 import { pending, set } from "../state/changes.js";
 import { shown } from "../state/player.js";
 
-const IN_SIGHT = 5;
+const IN_SIGHT = 6;
 
 export function Controls({ play: { controls } }: { play: Play }) {
   const all = controls.map((control) => {

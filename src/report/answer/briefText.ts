@@ -5,6 +5,7 @@ import { assumedCount } from "../../notation/presets/assumption.js";
 import { YEAR } from "../../notation/units/duration.js";
 import { duration, sum, yearsSeen } from "../../notation/words/numbers.js";
 import { said } from "../../notation/words/said.js";
+import { formatFiguresHeading, formatRisks, formatSummary, selectWarnings } from "../forecast/text.js";
 import { columns, type Paint, wrapped } from "../words/layout.js";
 import { cut, inBrief } from "../words/tenSeconds.js";
 import { causeShares, wholePercent } from "./causes.js";
@@ -17,8 +18,10 @@ import { workRows } from "./workRows.js";
 /** Causes told, defaults told. */
 const CAUSES = 3;
 const DEFAULTS = 3;
-/** Lines that these may take. */
+/** Lines that these may take; one less beside a forecast, which they hardly move. */
 const DEFAULT_LINES = 3;
+/** Targets at risk that get a line each. */
+const RISKS = 2;
 /** Columns of the names of figures. */
 const NAME = 15;
 /** Objectives told one by one. */
@@ -29,19 +32,24 @@ const OBJECTIVES = 5;
  * costs, which defaults matter. Warnings have what room is left; the rest is behind --details.
  */
 export const briefText = inBrief<Result>((result, paint, width) => {
+  const { forecast, objectives } = result;
   const work = told(workRows(result), width);
+  const summary = formatSummary(result, paint, width);
   const body = [
+    ...(summary.length > 0 ? [...summary, ""] : []),
     ...(work.length > 0 ? [...work, ""] : []),
     ...verdicts(result, paint, width),
     "",
+    ...formatFiguresHeading(result),
     ...told(figureRows(result), width),
     ...told(wordRows(result), width),
-    ...uncertain(result, width),
+    // The range of a forecast replaces that of the presets if both cover the same, or if verdicts need the line.
+    ...(forecast && (forecast.isModeled || objectives.length > 0) ? [] : uncertain(result, width)),
     ...mattering(result, width),
     "",
     cut(said(madeBy(result), assumedCount(result.assumptions)).join("; "), width),
   ];
-  return { head: understoodText(result, paint, width), warnings: result.warnings, body };
+  return { head: understoodText(result, paint, width), ...selectWarnings(result), body };
 }, "durations, single years, every cause, cost, assumption and note");
 
 /** The verdict of each objective; without one for recovery time, the time one could promise. */
@@ -55,6 +63,7 @@ function verdicts(result: Result, paint: Paint, width: number): string[] {
   return [
     ...briefVerdicts(byNeed.slice(0, OBJECTIVES), paint, width),
     ...(rest.length > 0 ? [`and ${rest.length} more: ${rest.join(", ")}`] : []),
+    ...formatRisks(result, paint, width, RISKS),
     ...outOfScope(result).map((line) => cut(line, width)),
     ...(rto
       ? []
@@ -141,14 +150,14 @@ function uncertain(result: Result, width: number): string[] {
 }
 
 /** The defaults that move the answer most, as many as three lines hold: to say them is worth more than to simulate longer. */
-function mattering({ defaultsThatMatter }: Result, width: number): string[] {
+function mattering({ defaultsThatMatter, forecast }: Result, width: number): string[] {
   const texts = defaultsThatMatter
     .slice(0, DEFAULTS)
     .map(({ what, value, worst, factor }) => `${what} ${value} (if ${worst}: ${roughly(factor)})`);
   const linesOf = (count: number) =>
     wrapped(`  defaults that matter most: ${texts.slice(0, count).join("; ")}`, width, 4);
   let count = texts.length;
-  while (count > 1 && linesOf(count).length > DEFAULT_LINES) count--;
+  while (count > 1 && linesOf(count).length > DEFAULT_LINES - (forecast ? 1 : 0)) count--;
   return count === 0 ? [] : linesOf(count);
 }
 

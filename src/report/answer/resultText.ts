@@ -1,6 +1,7 @@
 import type { Estimate, Result } from "../../answers/result.js";
 import { formatDuration } from "../../notation/units/duration.js";
 import { chance, duration } from "../../notation/words/numbers.js";
+import { formatAssumptions, formatCauses, formatSummary } from "../forecast/text.js";
 import { groundsText, provenanceText } from "../words/groundsText.js";
 import { columns, inSections, type Paint } from "../words/layout.js";
 import { causesText } from "./causes.js";
@@ -14,6 +15,8 @@ import { understoodText, verdictText, warningsText } from "./verdictText.js";
 export const resultText = inSections<Result>(
   (result, paint) => understoodText(result, paint),
   warningsText,
+  formatSummary,
+  formatCauses,
   verdictText,
   figuresText,
   durationsText,
@@ -22,6 +25,7 @@ export const resultText = inSections<Result>(
   insightText,
   costText,
   groundsText,
+  formatAssumptions,
   provenanceText,
 );
 

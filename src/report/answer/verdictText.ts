@@ -4,6 +4,7 @@ import { chance, rate } from "../../notation/words/numbers.js";
 import { counted } from "../../notation/words/said.js";
 import type { RtoOfClass, RtoResult, Verdict } from "../../objectives/results.js";
 import { untilText } from "../../objectives/rto.js";
+import { formatRisks } from "../forecast/text.js";
 import { columns, type Paint, wrapped } from "../words/layout.js";
 import { cut } from "../words/tenSeconds.js";
 
@@ -37,6 +38,7 @@ export function verdictText(result: Result, paint: Paint, width: number): string
   return [
     paint.bold("Objectives"),
     ...(objectives.length === 0 ? ["  none given"] : objectiveLines(objectives, paint)),
+    ...formatRisks(result, paint, width - 2).map((line) => `  ${line}`),
     ...outOfScope(result).flatMap((line) => wrapped(`  ${line}`, width, 4)),
     ...(rto ? columns(rtoRows(rto)) : promiseLines(result, width)),
   ];

@@ -1,8 +1,10 @@
 import type { DrillResult, ExperimentResult } from "../../answers/drill.js";
 import type { Fit } from "../../answers/fit.js";
 import type { Result } from "../../answers/result.js";
+import { rowsOf } from "../../answers/rows.js";
 import type { StackResult } from "../../answers/stack.js";
 import type { Sweep } from "../../answers/sweep.js";
+import { rankDesigns } from "../forecast/designs.js";
 import type { Chart } from "./chart.js";
 import { type Compared, costChart, downtimeChart } from "./comparison.js";
 import { recoveryChart } from "./drill/recoveryChart.js";
@@ -10,7 +12,15 @@ import { timelineChart } from "./drill/timelineChart.js";
 import { monthsChart } from "./history.js";
 import { layoutChart } from "./layout.js";
 import { frontChart, type Growth, growthChart, type Plan } from "./plan.js";
-import { causesChart, checkpointsChart, leversChart, outagesChart, siteFailoverChart, yearsChart } from "./run.js";
+import {
+  causesChart,
+  checkpointsChart,
+  drawForecast,
+  leversChart,
+  outagesChart,
+  siteFailoverChart,
+  yearsChart,
+} from "./run.js";
 import { stackChart } from "./stack.js";
 import { sweepChart } from "./sweep.js";
 
@@ -27,20 +37,32 @@ export function chartsOfResult(result: Result): Charts {
     layout: layout && layoutChart(result, layout),
     failover: siteFailover && siteFailoverChart(siteFailover, result.rto, layout),
     checkpoints: checkpoints && checkpointsChart(checkpoints),
+    forecast: result.forecast && drawForecast(result, result.forecast),
   });
 }
 
 /** Those of `run` and `solve` about services that depend on one another. */
 export const chartsOfStack = (result: StackResult): Charts =>
-  charts({ services: stackChart(result), ...ofOutages(result) });
+  charts({
+    services: stackChart(result),
+    ...ofOutages(result),
+    forecast: result.forecast && drawForecast(result, result.forecast),
+  });
 
 const ofOutages = (result: Result | StackResult) => ({
   outages: result.outageDuration && outagesChart(result),
   years: result.yearlyDowntime && yearsChart(result.yearlyDowntime),
 });
 
-export const chartsOfComparison = (comparison: Compared): Charts =>
-  charts({ downtime: downtimeChart(comparison), cost: costChart(comparison) });
+/** Those of `compare`; the forecast is that of the design that does best in production. */
+export function chartsOfComparison(comparison: Compared): Charts {
+  const [best] = rankDesigns(rowsOf(comparison));
+  return charts({
+    downtime: downtimeChart(comparison),
+    cost: costChart(comparison),
+    forecast: best && drawForecast(best, best.forecast, best.name),
+  });
+}
 
 /** Those of `plan`; levers of the advice. */
 export function chartsOfPlan(plan: Plan): Charts {

@@ -1,3 +1,4 @@
+import type { Forecast } from "../../answers/forecast.js";
 import type {
   CheckpointCurve,
   Estimate,
@@ -9,8 +10,16 @@ import type {
 } from "../../answers/result.js";
 import { DISRUPTION_OF, type DomainKind } from "../../cluster/site/sitesSpec.js";
 import { complement } from "../../kernel/estimators/estimates.js";
-import { formatDuration } from "../../notation/units/duration.js";
+import { formatDuration, roughDuration } from "../../notation/units/duration.js";
 import { causeShares, wholePercent } from "../answer/causes.js";
+import {
+  describeProduction,
+  type Forecasted,
+  formatScope,
+  listCauses,
+  nameEnvironment,
+  nameSubject,
+} from "../forecast/words.js";
 import { phrase } from "../words/layout.js";
 import { type Chart, intervals, layer, roomFor, rows, SMALL, titled, WIDTH, words } from "./chart.js";
 import { shortened } from "./looks/textWidth.js";
@@ -25,16 +34,49 @@ export function causesChart(result: Result): Chart {
     { name: "while in", causes: drawn(downtimeByPhase) },
     { name: "begun by", causes: drawn(downtimeByOrigin) },
   ].filter(({ causes }) => causes.length > 0);
+  return drawCauses(title, kinds, perService.services > 1 ? `, ${perService.services} services added up` : "");
+}
+
+/** Draws the causes of the downtime in production, of one service. */
+export function drawForecast(result: Forecasted, forecast: Forecast, design = result.understood): Chart {
+  const title = titled(
+    "What the downtime in production comes from",
+    `${design}, in a typical ${nameEnvironment(forecast)}: ${describeProduction(forecast)}`,
+  );
+  const causes = listCauses(forecast, nameSubject(result)).map(({ name, downtimePerYear: mean, share }) => ({
+    row: name,
+    mean,
+    low: mean,
+    high: mean,
+    text: `${share}, ${roughDuration(mean)}`,
+  }));
+  return drawCauses(title, causes.length > 0 ? [{ name: "", causes }] : [], formatScope(result) && ", per service");
+}
+
+/** A bar of a chart of causes, in seconds per year, with its interval and its label. */
+interface CauseBar {
+  readonly row: string;
+  readonly mean: number;
+  readonly low: number;
+  readonly high: number;
+  readonly text: string;
+}
+
+/** Draws panels of causes on one scale. @param axisNote follows the unit in the title of the axis. */
+function drawCauses(
+  title: Chart["title"],
+  kinds: readonly { readonly name: string; readonly causes: readonly CauseBar[] }[],
+  axisNote: string,
+): Chart {
   if (kinds.length === 0) return { title, ...nothing("no downtime was seen") };
   const all = kinds.flatMap(({ causes }) => causes);
   const names = roomFor(all.map(({ row }) => row));
   const width = WIDTH - names - roomFor(all.map(({ text }) => text)) - 40;
   const unit = timeUnitFor(Math.max(...all.map(({ mean }) => mean)));
   const most = Math.max(...all.map(({ mean, high }) => (Number.isFinite(high) ? high : mean))) / unit.seconds;
-  const ofAll = perService.services > 1 ? `, ${perService.services} services added up` : "";
   const panel = ({ name, causes }: (typeof kinds)[number], i: number) => {
     const y = { ...rows(causes.map(({ row }) => row)), axis: { minExtent: names + 8 } };
-    const title = i === kinds.length - 1 ? `${unit.name} per year${ofAll}` : null;
+    const title = i === kinds.length - 1 ? `${unit.name} per year${axisNote}` : null;
     const x = { type: "quantitative", title, scale: { domain: [0, most] } };
     const values = causes.map(({ row, mean, low, high, text }) => ({
       row,

@@ -15,6 +15,7 @@ export interface Report {
 /** What to ask of a system that must not fail, in this order; then what an auditor asks. */
 export const SECTIONS = {
   objectives: "What the business needs",
+  forecast: "What to expect in production",
   architecture: "The architecture",
   state: "Data and state",
   automation: "Detection and recovery",
@@ -60,7 +61,10 @@ export function assumptionParts(assumptions: readonly Assumption[]): Part[] {
 export const warningTexts = (warnings: Result["warnings"]): string[] => warnings.map(({ text }) => text);
 
 /** The sections that end a report: what is said of `trust`, then what its rows leave out, note and assume. */
-export const grounds = (rows: readonly Grounds[], ...trust: Part[]): Report["sections"] => ({
+export const grounds = (
+  rows: readonly (Grounds & Partial<Pick<Result, "forecast">>)[],
+  ...trust: Part[]
+): Report["sections"] => ({
   trust: [
     ...trust,
     ...list(
@@ -72,5 +76,7 @@ export const grounds = (rows: readonly Grounds[], ...trust: Part[]): Report["sec
       ofAny(rows, ({ notes }) => notes),
     ),
   ],
-  assumptions: assumptionParts(rows.flatMap(({ assumptions }) => assumptions)),
+  assumptions: assumptionParts(
+    rows.flatMap(({ assumptions, forecast }) => [...assumptions, ...(forecast?.assumptions ?? [])]),
+  ),
 });

@@ -10,6 +10,8 @@ import { figureRows, presetRange } from "../answer/figuresText.js";
 import { worstLoss } from "../answer/lossWords.js";
 import { modelled, outOfScope, promiseOf, rtoRows } from "../answer/verdictText.js";
 import { workRows } from "../answer/workRows.js";
+import { buildForecastSection, listForecastFacts } from "../forecast/report.js";
+import { listRisks, listWarnings } from "../forecast/words.js";
 import { BACK_WITHIN, type Column, ofService, sideBySide } from "../words/sideBySide.js";
 import { grounds, list, type Part, type Report, table, warningTexts } from "./report.js";
 
@@ -18,10 +20,11 @@ export function resultReport(result: Result): Report {
   return {
     title: result.scenario || result.architecture,
     verdict: judgement(result),
-    facts: factsOf(result),
-    warnings: warningTexts(result.warnings),
+    facts: [...listForecastFacts(result), ...factsOf(result)],
+    warnings: warningTexts(listWarnings(result)),
     sections: {
       objectives: objectives(result),
+      forecast: buildForecastSection(result),
       architecture: [
         `${modelled(result)}.`,
         { chart: "layout" },
@@ -60,8 +63,18 @@ export function objectiveTable<One extends Result["objectives"][number]>(
   return table(rows, true);
 }
 
-/** Whether the objectives are met, in one sentence. */
-export function judgement(answer: Pick<Result, "objectives">): Report["verdict"] {
+/** Whether the objectives are met, and which of them are at risk in production. */
+export function judgement(answer: Pick<Result, "objectives"> & Partial<Pick<Result, "forecast">>): Report["verdict"] {
+  const verdict = judgeObjectives(answer);
+  const risks = listRisks(answer.forecast).map(({ name, expected }) => `${called(name)} (expect ${expected})`);
+  if (risks.length === 0) return verdict;
+  return {
+    standing: verdict.standing === "good" ? "open" : verdict.standing,
+    text: `${verdict.text} At risk in production: ${risks.join(", ")}.`,
+  };
+}
+
+function judgeObjectives(answer: Pick<Result, "objectives">): Report["verdict"] {
   const verdict = verdictOf(answer);
   if (verdict === "none") return { standing: "open", text: "No objective was stated, so that there is no verdict." };
   const names = judged(answer, verdict).map(called).join(", ");

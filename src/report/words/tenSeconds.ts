@@ -9,10 +9,12 @@ export const linesAt = (width: number): number => Math.ceil(MOST_LINES * Math.ma
 /** Lines of a single warning before it is cut. */
 const WARNING_LINES = 2;
 
-interface Brief {
+export interface Brief {
   readonly head: readonly string[];
   readonly warnings?: Result["warnings"];
   readonly body: readonly string[];
+  /** Blank lines are removed if that gives the warnings up to this many lines. Default: 1. */
+  readonly minWarningLines?: number;
 }
 
 /** How an answer is told in ten seconds; the last line says that --details has the `rest`. */
@@ -25,9 +27,15 @@ export const inBrief =
   };
 
 /** Head, as many warnings as there is room for, body. Blank lines give way first; a line of warnings and the last line always fit. */
-export function budgeted({ head, warnings = [], body }: Brief, paint: Paint, width: number): string {
+export function budgeted(
+  { head, warnings = [], body, minWarningLines = 1 }: Brief,
+  paint: Paint,
+  width: number,
+): string {
   const most = linesAt(width);
-  const room = Math.max(1, most - head.length - body.length - 1);
+  const free = most - head.length - body.length - 1;
+  const blanks = 1 + body.filter((line) => line === "").length;
+  const room = Math.max(1, free, Math.min(minWarningLines, free + blanks));
   const lines = [...head, ...warningLines(warnings, room, paint, width), "", ...body];
   while (lines.length > most && lines.includes("")) lines.splice(lines.lastIndexOf(""), 1);
   return `${lines.toSpliced(most - 1, lines.length - most).join("\n")}\n`;

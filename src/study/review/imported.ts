@@ -1,8 +1,11 @@
 import type { Imported, Read } from "../../answers/review.js";
 import { scenarioOf, summaryOf, valuesIn, valuesOf } from "../../imports/scenarioOf.js";
 import type { System } from "../../imports/system.js";
+import { REGION_LOSS } from "../../imports/terraform/config.js";
+import type { Field } from "../../notation/document/commentedYaml.js";
 import { placeText } from "../../notation/source/source.js";
 import { said } from "../../notation/words/said.js";
+import type { EnvironmentName } from "../../scenario/environment/environmentSchema.js";
 
 /** What was understood of a system, as plain data. */
 export const readOf = ({ files, services, leftOut }: System): Read => ({
@@ -18,7 +21,7 @@ export const readOf = ({ files, services, leftOut }: System): Read => ({
 });
 
 /** The same with its scenario. */
-export function importedOf(system: System): Imported {
+export function importedOf(system: System, topFields: readonly Field[] = []): Imported {
   const { files, services, leftOut } = system;
   const heading = said(
     `Made by hasim import from ${files.map(({ file, format }) => `${file} (${format})`).join(", ")}.`,
@@ -27,5 +30,23 @@ export function importedOf(system: System): Imported {
     leftOut.map(({ at, text }) => `- ${placeText(at)}: ${text}`),
   );
   const title = services.length === 1 ? services[0]!.name : files.map(({ file }) => file).join(", ");
-  return { ...readOf(system), scenario: scenarioOf(services, title, heading) };
+  return { ...readOf(system), scenario: scenarioOf(services, title, heading, topFields) };
+}
+
+/** The environment that `import` writes, and why: the one given, else cloud where the files show one, else datacenter. */
+export function chooseEnvironment(
+  { cloudEvidence }: System,
+  given?: EnvironmentName,
+): { readonly name: EnvironmentName; readonly why: string } {
+  if (given) return { name: given, why: "as requested" };
+  if (cloudEvidence) return { name: "cloud", why: cloudEvidence };
+  return { name: "datacenter", why: "assumed: the files show no cloud" };
+}
+
+/** The result of `import`: a system's scenario in its environment. */
+export function importSystem(system: System, environment?: EnvironmentName): Imported {
+  const { name, why } = chooseEnvironment(system, environment);
+  const effect = name === "none" ? "only the cluster fails" : "adds site, network and release outages";
+  const leftOut = system.leftOut.filter(({ text }) => name !== "cloud" || text !== REGION_LOSS);
+  return importedOf({ ...system, leftOut }, [{ path: ["environment"], value: name, comment: `${why}; ${effect}` }]);
 }

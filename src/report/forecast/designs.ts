@@ -1,0 +1,90 @@
+// The production forecasts of several designs side by side.
+import type { Forecast } from "../../answers/forecast.js";
+import type { Result } from "../../answers/result.js";
+import { ofAny, type Row } from "../../answers/rows.js";
+import type { Column } from "../words/sideBySide.js";
+import {
+  CLUSTER_ALONE,
+  describeEnvironment,
+  describeLargestCauses,
+  formatClusterDowntime,
+  formatProduction,
+  formatRange,
+  IN_PRODUCTION,
+} from "./words.js";
+
+/** A column of something that only results with a forecast have. */
+const createColumn = (heading: string, format: (forecast: Forecast, result: Result) => string): Column<Result> => [
+  heading,
+  (result) => (result.forecast ? format(result.forecast, result) : "–"),
+];
+
+const CLUSTER = createColumn(CLUSTER_ALONE, (forecast, { perService }) =>
+  formatClusterDowntime(forecast, perService.downtimePerYear),
+);
+const PRODUCTION = createColumn(IN_PRODUCTION, formatProduction);
+
+/** The columns that a table with the modeled downtime needs to show both numbers for each result. */
+export const listMissingColumns = (results: readonly Result[]): Column<Result>[] => [
+  ...(results.some(({ forecast }) => forecast?.isModeled) ? [CLUSTER] : []),
+  ...(results.some(({ forecast }) => forecast?.isModeled === false) ? [PRODUCTION] : []),
+];
+
+/** Both numbers and the range. */
+export const FORECAST_COLUMNS: readonly Column<Result>[] = [
+  CLUSTER,
+  PRODUCTION,
+  createColumn("90% range", formatRange),
+];
+
+export const LARGEST_CAUSES: Column<Result> = createColumn("largest causes", (one) => describeLargestCauses(one));
+
+type Design = Row & { readonly forecast: Forecast };
+
+/** The designs that have a forecast, the one with the least downtime in production first. */
+export function rankDesigns(rows: readonly Row[]): Design[] {
+  const designs = rows.filter((row): row is Design => Boolean(row.forecast));
+  return designs.sort((a, b) => getDowntime(a) - getDowntime(b));
+}
+
+const getDowntime = ({ forecast }: Design): number => forecast.perService.downtimePerYear.mean;
+
+/** Ratios of downtime in production below which a choice makes no difference that two digits show, and matters little. */
+const NEGLIGIBLE = 1.01;
+const SMALL = 1.25;
+
+/** Says in one sentence how much the choice between designs matters in production. Undefined unless two have a forecast. */
+export function describeDifference(rows: readonly Row[]): string | undefined {
+  const [best, ...others] = rankDesigns(rows);
+  const worst = others.at(-1);
+  if (!best || !worst) return undefined;
+  const [least, most] = [formatProduction(best.forecast), formatProduction(worst.forecast)];
+  const ratio = getDowntime(worst) / getDowntime(best);
+  if (!(ratio >= NEGLIGIBLE)) return `In production the choice hardly matters: each is down about ${least}/year.`;
+  const extent = ratio < SMALL ? "matters little" : "matters";
+  const more = ratio < 2 ? `${Math.round(100 * (ratio - 1))}% more than` : `${formatRatio(ratio)} times as long as`;
+  return `In production the choice ${extent}: ${worst.name} is down ${most}/year, ${more} ${best.name} (${least}).`;
+}
+
+const formatRatio = (ratio: number): string => String(Number(ratio.toPrecision(2)));
+
+/** The range and the largest causes of the design that does best in production, and the environment of all. */
+export function listContext(rows: readonly Row[]): string[] {
+  const designs = rankDesigns(rows);
+  const [best] = designs;
+  if (!best) return [];
+  return [
+    `${best.name}: 90% range ${formatRange(best.forecast)}; ${describeLargestCauses(best.forecast)}`,
+    describeEnvironments(rows)!,
+  ];
+}
+
+/** Names the environments of some results; undefined if none has a forecast. */
+export function describeEnvironments(results: readonly Result[]): string | undefined {
+  const environments = ofAny(results, ({ forecast }) => (forecast ? describeEnvironment(forecast) : []));
+  return environments.length === 0 ? undefined : `Environment: ${environments.join(" / ")}`;
+}
+
+/** Names the targets of a result that are at risk. */
+export const listRiskNames = ({ forecast }: Pick<Result, "forecast">): string[] =>
+  (forecast?.atRisk ?? []).map(({ name }) => name);

@@ -1,0 +1,85 @@
+// The production forecast of a cluster or a stack at a terminal.
+import type { Forecast } from "../../answers/forecast.js";
+import { roughDuration } from "../../notation/units/duration.js";
+import { assumptionLines } from "../words/groundsText.js";
+import { columns, type Paint, titled, wrapped } from "../words/layout.js";
+import type { Brief } from "../words/tenSeconds.js";
+import {
+  describeRisk,
+  explainForecast,
+  type Forecasted,
+  formatScope,
+  listCauses,
+  listRisks,
+  listSummaryRows,
+  listWarnings,
+  nameSubject,
+} from "./words.js";
+
+/** Both numbers, the largest causes and the environment, in four lines at 80 columns. Nothing without a forecast. */
+export function formatSummary(result: Forecasted, paint: Paint, width: number): string[] {
+  if (!result.forecast) return [];
+  const rows = listSummaryRows(result, result.forecast);
+  const aligned = columns(rows).map((line) => line.slice(2));
+  const fits = aligned.every((line) => line.length <= width);
+  return rows.flatMap(([label, value], i) => {
+    const lines = fits ? [aligned[i]!] : wrapped(`${label}: ${value}`, width, 4);
+    return label.startsWith(" ") ? lines : lines.map(paint.bold);
+  });
+}
+
+/** A line for each target that is at risk; if there are more than `max`, their names only. */
+export function formatRisks(
+  { forecast }: Forecasted,
+  paint: Paint,
+  width: number,
+  max = Number.POSITIVE_INFINITY,
+): string[] {
+  const risks = listRisks(forecast);
+  const texts =
+    risks.length > max ? [`in production: ${risks.map(({ name }) => name).join(", ")}`] : risks.map(describeRisk);
+  return texts.flatMap((text) => formatRisk(text, paint, width));
+}
+
+const AT_RISK = "AT RISK  ";
+
+export const formatRisk = (text: string, paint: Paint, width: number): string[] =>
+  wrapped(text, width - AT_RISK.length).map((line, i) =>
+    paint.yellow((i === 0 ? AT_RISK : "").padEnd(AT_RISK.length) + line),
+  );
+
+/** The heading that says what a result's other figures cover, if there is a forecast to confuse them with. */
+export const formatFiguresHeading = ({ forecast }: Forecasted): string[] =>
+  forecast ? [`Figures ${forecast.isModeled ? "with" : "without"} the environment:`] : [];
+
+/** The warnings of a brief answer. Its forecast takes blank lines before it takes the place of two warnings. */
+export const selectWarnings = (result: Forecasted): Pick<Brief, "warnings" | "minWarningLines"> => ({
+  warnings: listWarnings(result),
+  minWarningLines: result.forecast ? 4 : 1,
+});
+
+/** Every cause of the downtime in production, and how to read the forecast. */
+export function formatCauses(result: Forecasted, paint: Paint, width: number): string[] {
+  const { forecast } = result;
+  if (!forecast) return [];
+  return [
+    paint.bold(`Causes of downtime in production${formatScope(result)}`),
+    ...columns(listCauseRows(result, forecast).map(([name, share, downtime]) => [name, share.padStart(4), downtime])),
+    ...wrapped(`  ${explainForecast(forecast)}`, width, 2),
+  ];
+}
+
+/** A row for each cause: its name, its share and its downtime. */
+const listCauseRows = (result: Forecasted, forecast: Forecast): [string, string, string][] =>
+  listCauses(forecast, nameSubject(result)).map(({ name, share, downtimePerYear }) => [
+    name,
+    share,
+    `${roughDuration(downtimePerYear)}/year`,
+  ]);
+
+/** The presets that only the forecast uses, each with its grade and source. */
+export const formatAssumptions = ({ forecast }: Forecasted, paint: Paint, width: number): string[] =>
+  titled(
+    paint.bold("Assumed for the production forecast"),
+    (forecast?.assumptions ?? []).flatMap((one) => assumptionLines(one, width)).map(paint.dim),
+  );
