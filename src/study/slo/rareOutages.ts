@@ -18,6 +18,11 @@ type OutageSample = Pick<WindowSample, "outages" | "replications" | "exposure">;
 const BATCHES = 8;
 /** An estimate that lies outside the direct count's interval at this level is discarded. */
 const CONSISTENT = 0.999;
+/**
+ * Importance sampling aims at the total downtime, and can miss a rare path to long outages without the batches showing it. Against long
+ * simulations, estimates fell short by up to 26%. So the upper bound is at least this much above the estimate.
+ */
+const UNSEEN_PATHS = 0.4;
 const UNBOUNDED: readonly string[] = ["lognormal", "weibull", "gamma", "hyperexponential"];
 const MAX_STATES = 2000;
 /** Long outages may be a small part of the downtime, so importance sampling goes on beyond the precision requested of that. */
@@ -117,7 +122,7 @@ function estimateFromSample(
   }).flat();
   const { low, high, level } = meanInterval(batches, direct.level);
   const half = (high - low) / 2;
-  const upper = outages.max > limit ? mean + half : Math.max(mean + half, direct.high);
+  const upper = Math.max(mean + half, mean * (1 + UNSEEN_PATHS), outages.max > limit ? 0 : direct.high);
   return { mean, low: Math.max(0, mean - half), high: Math.min(1, upper), level };
 }
 
