@@ -12,7 +12,7 @@ import { decidersOf } from "./deciders.js";
 import { assumeEnvironment, checkCoverage } from "./environment/assumeEnvironment.js";
 import { findCluster } from "./environment/cluster.js";
 import { weighMeasures } from "./environment/measures.js";
-import { listEnvironmentAssumptions, summarizeEnvironment } from "./environment/summary.js";
+import { explainEnvironment, listEnvironmentAssumptions, summarizeEnvironment } from "./environment/summary.js";
 import { flipsOf } from "./flips/flips.js";
 import { priceIdleNodes } from "./idlePrice.js";
 import { liftingsOf } from "./lifting.js";
@@ -111,6 +111,7 @@ export function plan(
       ...dearerNotes(dearer),
       ...(recommendation?.insight === null ? [NO_LEVERS] : []),
       ...notesOf(asked, judgements),
+      ...(subject ? explainEnvironment(subject) : []),
       ...(chosen
         ? explainPricing(chosen.candidate.scenario, chosen.candidate.design.model, chosen.measured.figures)
         : []),

@@ -7,7 +7,6 @@ import type { Held } from "../objectives/objective.js";
 import type { ObjectiveName } from "../objectives/registry.js";
 import type { Verdict } from "../objectives/results.js";
 import type { Safeguard } from "../scenario/prices/safeguardsSchema.js";
-import type { PracticeName } from "./environment/practices.js";
 
 /** A purchase by name: replay one copy of it with `run --arch … --nodes … --repair-contract …`. */
 export interface CandidateName {
@@ -22,7 +21,7 @@ export interface CandidateName {
   /** So many of it are bought, each for its own services. */
   readonly copies: number;
   /** The practices that the team adopts beyond today's; absent if the plan counts no outages from outside the cluster. */
-  readonly practices?: readonly PracticeName[];
+  readonly practices?: readonly string[];
 }
 
 type Strategy = Architecture["strategy"];

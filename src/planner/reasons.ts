@@ -7,7 +7,7 @@ import { estimateLostWork } from "../study/outageCost.js";
 import { nameOf } from "./market/names.js";
 import { type Market, priced } from "./market/search.js";
 import { heldTo, type Judgement, priceOf, type Terms } from "./measure/judge.js";
-import { addSimulatedInterval, cautious } from "./measure/measure.js";
+import { addSimulatedInterval, cautious, secondsDown } from "./measure/measure.js";
 import { savedEvery } from "./measure/savedEvery.js";
 import type { Decider } from "./planResult.js";
 
@@ -40,8 +40,13 @@ function cost(market: Market, chosen: Judgement, others: readonly Judgement[], t
   const alone = `nothing else ${seen} ${others.some(({ unclear }) => unclear) ? "surely does" : "does"} what is asked`;
   const least = `the least of the ${rivals + 1} ${market.isShortlist ? `${seen} ` : ""}that do what is asked`;
   const among = rivals === 0 ? alone : least;
-  const down = upTo(times(measured.unavailability, YEAR), (one) => duration(one, " a year"));
-  const paid = (estimate: Estimate) => upTo(estimate, (one) => money(one, currency));
+  // The environment is known far less precisely than the cluster, whose confidence interval would be false precision beside it.
+  const isRough = candidate.exposure !== undefined;
+  const formatCost = (estimate: Estimate) => (isRough ? sum(cautious(estimate), currency) : money(estimate, currency));
+  const down = isRough
+    ? `${formatDuration(secondsDown(measured))} a year`
+    : upTo(times(measured.unavailability, YEAR), (one) => duration(one, " a year"));
+  const paid = (estimate: Estimate) => upTo(estimate, formatCost);
   const bought = candidate.practices?.length ? "infrastructure and practices" : "infrastructure";
   const parts = [`${sum(price.infrastructure, currency)} for ${bought}`];
   const lostWork = estimateLostWork(measured.figures) * YEAR;
@@ -51,7 +56,7 @@ function cost(market: Market, chosen: Judgement, others: readonly Judgement[], t
   if (price.dataLoss !== null) parts.push(`${sum(price.dataLoss, currency)} for data lost`);
   const total =
     parts.length > 1
-      ? `${money(price.total, currency)} a year: ${parts.join(", ")}`
+      ? `${formatCost(price.total)} a year: ${parts.join(", ")}`
       : `${parts[0]} a year, with ${down} of downtime`;
   return `it costs ${total}; ${among}`;
 }

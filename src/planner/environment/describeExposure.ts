@@ -4,7 +4,7 @@ import { YEAR } from "../../notation/units/duration.js";
 import type { EnvironmentName } from "../../scenario/environment/environmentSchema.js";
 import { firstPrice } from "../../scenario/prices/growingCost.js";
 import type { Scenario } from "../../scenario/scenario.js";
-import { listEnvironmentOutages } from "../../study/forecast/environmentOutages.js";
+import { listModeledOutages } from "../../study/forecast/environmentOutages.js";
 import type { Document } from "../document.js";
 import { type Asked, scenarioWith } from "../question.js";
 import { nameEnvironment } from "./assumeEnvironment.js";
@@ -61,10 +61,10 @@ export function describePractices(
     environment: environment ?? asked.document.environment,
     ...adoptPractices(asked.document, practices, presets),
   };
-  const scenario = scenarioWith(asked, { ...changes, ...keys });
+  const scenario = scenarioWith(asked, { ...changes, ...keys, state: asked.base.state });
   if ("problems" in scenario) return undefined;
   const { modeledOutages } = scenario.environment;
-  const outages = listEnvironmentOutages({ environment: { ...scenario.environment, otherOutages: [] } }).map(
+  const outages = listModeledOutages(scenario).map(
     ({ cause, rate, unavailability }): Outage => ({
       cause,
       perYear: rate * YEAR,

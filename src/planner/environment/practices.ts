@@ -28,20 +28,22 @@ const TAGS: Readonly<Record<PracticeName, string>> = {
 };
 
 /** What these practices add to a candidate's id: "/canary+rollback". */
-export function tagPractices(names: readonly PracticeName[]): string {
+export function tagPractices(names: readonly string[]): string {
   if (names.length === 0) return "";
-  return names.length === PRACTICE_NAMES.length ? "/all-practices" : `/${names.map((name) => TAGS[name]).join("+")}`;
+  return names.length === PRACTICE_NAMES.length
+    ? "/all-practices"
+    : `/${names.map((name) => TAGS[name as PracticeName]).join("+")}`;
 }
 
 /** The name of a practice in a sentence. */
-export const labelPractice = (name: PracticeName): string => LABELS[name];
+export const labelPractice = (name: string): string => LABELS[name as PracticeName] ?? name;
 
 /** Joins phrases as "a, b and c". */
 export const joinWithAnd = (phrases: readonly string[]): string =>
   phrases.length < 2 ? phrases.join("") : `${phrases.slice(0, -1).join(", ")} and ${phrases.at(-1)}`;
 
 /** Lists practices in a sentence: "canary releases and on-call". */
-export const formatPractices = (names: readonly PracticeName[]): string => joinWithAnd(names.map(labelPractice));
+export const formatPractices = (names: readonly string[]): string => joinWithAnd(names.map(labelPractice));
 
 /** Returns the keys `changes:` and `practices:` of a team that works as in `document` and adopts these practices as well. */
 export function adoptPractices(document: Document, names: readonly PracticeName[], presets: Defaults): Document {

@@ -45,6 +45,20 @@ export function summarizeEnvironment(asked: Asked, candidate: Candidate, isRecom
   };
 }
 
+/** The notes on what a plan's figures mean in an environment. */
+export function explainEnvironment({ exposure, scenario }: Candidate): string[] {
+  if (!exposure) return [];
+  const { rangeFactor } = scenario.environment;
+  return [
+    "the RTO, the RPO, what moves the downtime and what takes the service down are those of the cluster alone",
+    ...(exposure.name
+      ? [
+          `real services differ from a typical one by up to a factor of ${rangeFactor}; confidence intervals do not include that`,
+        ]
+      : []),
+  ];
+}
+
 /** Adds the environment and the practices to the scenario of a candidate's cluster, so that `run` counts what the plan counted. */
 export function writeEnvironment(scenario: Document, { exposure, copies }: Candidate): Document {
   if (!exposure) return scenario;
@@ -67,7 +81,7 @@ export function listEnvironmentAssumptions(asked: Asked, candidate: Candidate): 
   const presets = defaultsFrom(asked.question.catalogue);
   adoptPractices(asked.document, practices, presets);
   for (const practice of practices) countPracticeHours(practice, presets);
-  const modeled = scenarioWith(asked, { ...changes, ...keys });
+  const modeled = scenarioWith(asked, { ...changes, ...keys, state: scenario.state });
   const isNew = ({ what }: Assumption): boolean => scenario.assumptions.every((one) => one.what !== what);
   return [...("problems" in modeled ? [] : modeled.assumptions.filter(isNew)), ...presets.assumptions];
 }

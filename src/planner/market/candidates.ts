@@ -16,6 +16,7 @@ import { block, type Document } from "../document.js";
 import { findSpreadKind } from "../environment/assumeEnvironment.js";
 import { describeExposure } from "../environment/describeExposure.js";
 import type { Exposure } from "../environment/exposure.js";
+import type { PracticeName } from "../environment/practices.js";
 import { describeZonesOfSites } from "../environment/surroundings.js";
 import { underLoadOf } from "../measure/underLoad.js";
 import type { CandidateName, UnderLoad } from "../planResult.js";
@@ -57,6 +58,7 @@ export interface Candidate extends CandidateName {
   readonly set?: Way;
   /** The outages from outside its cluster; absent if the plan counts none. `scenario` and `design` are without them. */
   readonly exposure?: Exposure;
+  readonly practices?: readonly PracticeName[];
   /** True if the plan has spread its nodes over the zones or racks of the environment. */
   readonly isSpread?: boolean;
   /** Once its practices are chosen, the same candidate before that. */

@@ -24,6 +24,8 @@ export const AVAILABILITY_LOOK = 1;
  * contain far fewer rare failures than as many years of one.
  */
 const INDEPENDENT_SERVICES = 6;
+/** Every candidate meets at least this many years of the environment, the same ones, so that their bad years can be compared. */
+const ADDED_YEARS = 3_000;
 /** Length of a replication, in whole years. */
 const HORIZON = 10 * YEAR;
 
@@ -91,14 +93,23 @@ export class Years {
   badYear(look: number, copies: number, level: number, drawAdded?: () => AddedYear): BadYear {
     const { down, cost } = this.at(look) ?? this.looks.at(-1)!;
     const years = down.length;
-    const added = drawAdded ? Array.from({ length: Math.floor(years / copies) }, drawAdded) : [];
-    const at = (values: readonly number[], figure: keyof AddedYear) => {
-      const together = new Durations();
-      for (let first = 0; first + copies <= years; first += copies) {
-        const own = values.slice(first, first + copies).reduce((sum, one) => sum + one) / copies;
-        together.add(own + (added[first / copies]?.[figure] ?? 0));
-      }
-      return together.quantileInterval(BAD_YEAR, level);
+    const count = Math.floor(years / copies);
+    const added = drawAdded ? Array.from({ length: Math.max(count, ADDED_YEARS) }, drawAdded) : [];
+    const at = (values: readonly number[], figure: keyof AddedYear): Estimate => {
+      const estimate = (length: number): Estimate => {
+        const together = new Durations();
+        for (let year = 0; year < length; year++) {
+          const first = (year % count) * copies;
+          const own = values.slice(first, first + copies).reduce((sum, one) => sum + one) / copies;
+          together.add(own + (added[year]?.[figure] ?? 0));
+        }
+        return together.quantileInterval(BAD_YEAR, level);
+      };
+      const once = estimate(count);
+      if (count === 0 || added.length <= count) return once;
+      // Using the cluster's years again makes them no more certain, so the interval stays at least as wide.
+      const reused = estimate(added.length);
+      return { ...reused, low: Math.min(once.low, reused.low), high: Math.max(once.high, reused.high) };
     };
     return { down: at(down, "down"), cost: at(cost, "cost"), years };
   }

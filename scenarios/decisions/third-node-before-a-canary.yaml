@@ -1,0 +1,17 @@
+# The twin of canary-before-a-third-node.yaml with one input changed: each machine fails every 30 days.
+#
+# A machine is then out for 2 days in 32, and both are for 34 hours a year. A third machine saves 32 of them, five times as much as a canary
+# for half its price. The canary still pays for itself, so the plan takes both.
+title: Should a web service on unreliable machines get a third node, or canary releases?
+environment: cloud
+changes: {deploys: 20/month, failureRate: 5%, rollback: 10min}
+node: {failures: {hardware: {life: 30d, repair: 2d}}}
+needs:
+  services: [{name: web, kind: stateless}]
+  downtimeCost: $50/min
+  constraints: {architectures: [active-active], maxNodes: 3}
+expect:
+  - {figure: recommendation.strategy, equals: ha+dr}
+  - {figure: recommendation.candidate.architecture, equals: active-active}
+  - {figure: recommendation.candidate.nodes, value: 3}
+  - {figure: recommendation.candidate.practices.0, equals: canary}

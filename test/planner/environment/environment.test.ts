@@ -1,0 +1,160 @@
+import { describe, expect, it } from "vitest";
+import { plan, simulate } from "../../../src/index.js";
+import { YEAR } from "../../../src/notation/units/duration.js";
+import { planReport } from "../../../src/planner/planReport.js";
+import type { PlanResult } from "../../../src/planner/planResult.js";
+import { briefPlan } from "../../../src/planner/planText.js";
+import { scenarioText } from "../../../src/planner/purchase/scenarioText.js";
+import { listEnvironmentOutages, sumUnavailability } from "../../../src/study/forecast/environmentOutages.js";
+import { scenario } from "../../scenario/catalogue.js";
+import { expectRunToAgree, findAdvice } from "../advice.js";
+
+const brief = (planned: PlanResult): string => briefPlan(planned, { colour: false, width: 80 });
+const unwrap = (text: string): string => text.replaceAll(/\s+/g, " ");
+const findChosen = ({ options }: PlanResult) => options[0]!;
+
+/** A stateless service in a cloud, on one machine or two that share the load. */
+const askFor = (needs: string, more = "", architectures = "single, active-active"): string => `prices: cloud
+state: stateless
+${more}
+needs: {${needs}, constraints: {architectures: [${architectures}], maxNodes: 2, settings: false}}`;
+
+describe("on preset failure data", () => {
+  it.each(["cloud", "own-hardware"])("no single machine meets 99.99%% with %s prices", (prices) => {
+    const needs = "{objectives: {availability: 99.99%}, constraints: {maxNodes: 1, settings: false}}";
+    expect(findAdvice(`prices: ${prices}\nstate: stateless\nneeds: ${needs}`)).toBeNull();
+  });
+
+  it("99.99% takes two zones and practices, and the text, the JSON and the report say so", () => {
+    const planned = plan(askFor("objectives: {availability: 99.99%}, downtimeCost: $100/min"));
+    const { candidate, scenario: written } = planned.recommendation!;
+    expect(candidate).toMatchObject({ nodes: 2, settings: "in 2 zones" });
+    expect(written).toMatchObject({ environment: "cloud", changes: { rollout: "canary" } });
+    expect(planned.environment).toMatchObject({ name: "cloud", isIncluded: true, isSpecified: false });
+    expect(planned.measures!.rows.find(({ measure }) => measure === "spread")!.isChosen).toBe(true);
+    for (const text of [unwrap(brief(planned)), JSON.stringify(planReport(planned))]) {
+      expect(text).toContain("Assumes a typical cloud environment");
+      expect(text).toContain("faster rollback");
+    }
+    expect(brief(planned).trimEnd().split("\n").length).toBeLessThanOrEqual(25);
+  });
+
+  it("99.999% is out of reach, and the availability that the plan offers instead can be had", () => {
+    const { recommendation, obstacle } = plan(askFor("objectives: {availability: 99.999%}"));
+    expect(recommendation).toBeNull();
+    expect(obstacle!.text).toMatch(/at best the environment alone takes .*region \d+%/);
+    const { value, to } = obstacle!.relaxations[0]!;
+    expect(findAdvice(askFor(`objectives: {availability: ${value - 1e-10}}`))!.id).toBe(to);
+  });
+});
+
+describe("the environment is left out", () => {
+  const own = "node: {failures: {hardware: {life: 1y, repair: 4h, detection: immediate}}}";
+
+  it.each([
+    ["with the user's own failure data", own],
+    ["with environment: none", `${own}\nenvironment: none`],
+  ])("%s, and one line says what it would add", (_, more) => {
+    const planned = plan(askFor("objectives: {availability: 99%}", more, "single"));
+    expect(findChosen(planned).downtimePerYear.mean! / (4 * 3600)).toBeCloseTo(1, 2);
+    const typical = listEnvironmentOutages(scenario("architecture: single\nstate: stateless\nprices: cloud"));
+    expect(planned.environment!.downtimePerYear).toBeCloseTo(YEAR * sumUnavailability(typical), 3);
+    expect(brief(planned)).toMatch(/^Not included: a typical cloud environment would add .*year\.$/m);
+    expect(planned.measures).toBeUndefined();
+  });
+
+  it("unless the question names it", () => {
+    const advice = findAdvice(askFor("objectives: {availability: 99%}", `${own}\nenvironment: server-room`, "single"))!;
+    expect(advice.downtimePerYear.mean).toBeGreaterThan(20 * 3600);
+  });
+});
+
+describe("practices", () => {
+  /** 12 bad releases a year, of 30 minutes until they are noticed and 30 to roll back; nothing else from outside. */
+  const RELEASES = "environment: none\nchanges: {deploys: 20/month, failureRate: 5%, rollback: 30min}";
+  const askAt = (price: string, more = ""): string => askFor(`downtimeCost: ${price}${more}`, RELEASES, "single");
+
+  it("are adopted in the combination of least total cost", () => {
+    // A canary stops 80%; a rollback takes 5 minutes; on call, 5 minutes pass until somebody notices.
+    const totals = [0, 1, 2, 3, 4, 5, 6, 7].map((bits) => {
+      const [canary, rollback, onCall] = [1, 2, 4].map((bit) => (bits & bit) > 0);
+      const minutes = 12 * (canary ? 0.2 : 1) * ((onCall ? 5 : 30) + (rollback ? 5 : 30));
+      const practices = [canary && "canary", rollback && "fast-rollback", onCall && "on-call"].filter(Boolean);
+      return { practices, minutes, cost: 6000 * Number(canary) + 4000 * Number(rollback) + 20_800 * Number(onCall) };
+    });
+    for (const price of [5, 20, 100, 1000]) {
+      const best = totals.toSorted((a, b) => a.cost + price * a.minutes - (b.cost + price * b.minutes))[0]!;
+      expect(findAdvice(askAt(`$${price}/min`))!.practices, `$${price}/min`).toEqual(best.practices);
+    }
+  });
+
+  it("change where the plan says that they do, and stay within a budget", () => {
+    const planned = plan(askAt("$20/min"));
+    const flips = planned.recommendation!.wouldChangeIf.filter(({ input }) => input === "downtimeCost");
+    expect(flips.map(({ direction }) => direction)).toEqual(["above", "below"]);
+    for (const { surelyAt, to } of flips) expect(findAdvice(askAt(`$${surelyAt}/s`))!.id).toBe(to);
+    const budget = Math.ceil(findChosen(planned).infrastructure);
+    expect(findAdvice(askAt("$1000/min", `, budget: $${budget}/y`))!.practices).toEqual(["canary"]);
+  });
+
+  it("are not recommended again to a team that has them", () => {
+    const team = "changes: {rollout: canary, rollback: 2min}\npractices: [on-call]";
+    const advice = findAdvice(askFor("downtimeCost: $10000/min", team, "single"))!;
+    expect(advice.practices).toEqual(["overload-protection", "dependency-fallbacks"]);
+  });
+
+  it("are weighed against another node in a sentence", () => {
+    const { measures } = plan(askFor("downtimeCost: $100/min", RELEASES));
+    expect(measures!.conclusion).toMatch(/^A canary buys more than a second node/);
+  });
+});
+
+describe("a run of the scenario that a plan writes", () => {
+  it("has its downtime, its growing cost of outages and its SLA credits", () => {
+    const costs =
+      "downtimeCost: {flat: $20/min, after: {1h: $60/min}}, slaCredit: {fee: $20k/month, below: {99.99%: 10%, 99.9%: 25%}}";
+    const advice = findAdvice(askFor(costs, "", "single"))!;
+    expect(advice.practices!.length).toBeGreaterThan(0);
+    const { cost } = expectRunToAgree(advice);
+    expect(advice.badYear!.total!.low).toBeLessThan(cost.total95!.high);
+    expect(advice.badYear!.total!.high).toBeGreaterThan(cost.total95!.low);
+  });
+
+  it("meets its RTO, which covers the cluster alone", () => {
+    const planned = plan(askFor("objectives: {rto: 2min}", "", "active-active"));
+    const { objectives } = simulate(scenarioText(planned)!, {}, { maxEvents: 80_000, exact: { insight: false } });
+    expect(objectives.map(({ verdict }) => verdict)).toEqual(["met"]);
+  });
+});
+
+describe("an RTO or RPO without a class", () => {
+  it("lists what it does not cover, at the price that a plan for that class finds", () => {
+    const ask = (rto: string): string =>
+      askFor(`objectives: {rto: ${rto}}`, "environment: datacenter", "active-active").replace(
+        "prices: cloud",
+        "repairContract: four-hour",
+      );
+    const planned = plan(ask("2min"));
+    expect(planned.notCovered!.map((one) => one.class)).toEqual(["zone", "region", "release"]);
+    const [zone, , release] = planned.notCovered!;
+    const covering = findAdvice(ask("{node: 2min, zone: 2min}"))!;
+    expect(zone!.extraCostPerYear).toBeCloseTo(covering.infrastructure - findChosen(planned).infrastructure, 6);
+    expect(zone!.extraCostPerYear).toBeGreaterThan(0);
+    expect(release).toMatchObject({ extraCostPerYear: null, isEstimate: true });
+    expect(unwrap(brief(planned))).toMatch(/Not covered .*zone loss \+\$3,600.*nothing considered covers bad releases/);
+    expect(JSON.stringify(planReport(planned))).toContain(zone!.text);
+  });
+
+  it("prices corruption by the backup that keeps the RPO", () => {
+    const ask = (rpo: string): string =>
+      `environment: none\nneeds: {objectives: {rpo: ${rpo}}, constraints: {architectures: [active-passive], maxNodes: 2, repairContracts: [four-hour]}}`;
+    const planned = plan(ask("1h"));
+    const { extraCostPerYear } = planned.notCovered!.find((one) => one.class === "corruption")!;
+    const covering = findAdvice(ask("{node: 1h, corruption: 1h}"))!;
+    expect(extraCostPerYear).toBeCloseTo(covering.infrastructure - findChosen(planned).infrastructure, 6);
+  });
+
+  it("cannot be made to cover everything", () => {
+    expect(() => plan(askFor("objectives: {rto: 1h, covers: all}"))).toThrow(/needs\.objectives\.covers.*"cluster"/);
+  });
+});
