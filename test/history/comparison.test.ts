@@ -76,7 +76,9 @@ describe("the environment updated by a record", () => {
       expect(environment).toBe("environment: datacenter");
       const again = compare(SERVER + more + calibration, 2, 15, 2 * HOUR);
       expect(again.forecast!.downtimePerYear.mean / update.downtimePerYear).toBeCloseTo(1, 2);
-      expect(again.history.updatedEnvironment!.scenario).toBe(update.scenario);
+      // The factors have three digits.
+      for (const factor of ["outageRate", "outageDuration"] as const)
+        expect(again.history.updatedEnvironment![factor] / update[factor]).toBeCloseTo(1, 2);
     },
   );
 
