@@ -11,6 +11,8 @@ import { inForce } from "./inForce.js";
 import { joined, type Told } from "./join.js";
 import { FILE_FORMATS } from "./registry.js";
 import { scenarioOf, valuesOf } from "./scenarioOf.js";
+import type { ImportedSlo } from "./slo/select.js";
+import { separateSlos } from "./slo/separate.js";
 
 /** What some files describe together. */
 export interface System {
@@ -20,6 +22,8 @@ export interface System {
   /** Those that the files only point to, and that are in no scenario. */
   readonly aside: readonly Service[];
   readonly leftOut: readonly LeftOut[];
+  /** The SLO that Sloth, Pyrra or OpenSLO documents among the files define. */
+  readonly slo?: ImportedSlo | undefined;
   /** Where and how the files show that the system runs in a cloud, if they do. */
   readonly cloudEvidence: string | undefined;
 }
@@ -28,9 +32,12 @@ export const formatOf = (source: Source): Format | undefined => FILE_FORMATS.fin
 
 /** Reads the files of other programs as one system, or finds all that is wrong with them. Never throws for what stands in them. */
 export function systemIn(
-  sources: readonly Source[],
+  given: readonly Source[],
   catalogue: Catalogue,
 ): System | { readonly problems: readonly Problem[] } {
+  const slos = separateSlos(given);
+  if (slos.problems.length > 0) return { problems: slos.problems };
+  const sources = given.filter((source) => !slos.dedicated.has(source));
   const notes = new Notes();
   const formats = sources.map(formatOf);
   const told = [...new Set(formats)].flatMap((format) => {
@@ -48,7 +55,11 @@ export function systemIn(
   for (const { at, standIn, format } of told)
     if (standIn?.leavesOut && !aside.some((one) => one.format === format)) notes.leaveOut(at, standIn.leavesOut);
   return {
-    files: sources.map(({ file }, i) => ({ file, format: formats[i]!.name })),
+    files: [
+      ...sources.map(({ file }, i) => ({ file, format: formats[i]!.name })),
+      ...[...slos.dedicated].map(([{ file }, format]) => ({ file, format })),
+    ],
+    slo: slos.slo,
     services: all.filter((service) => !aside.includes(service)),
     aside,
     leftOut: once(notes.leftOut),

@@ -11,6 +11,7 @@ import { type Cell, csvText } from "./csv.js";
 import { describeEnvironments, listMissingColumns, listRiskNames } from "./forecast/designs.js";
 import { listWarnings } from "./forecast/words.js";
 import { grounds, list, type Report, table, warningTexts } from "./page/report.js";
+import { listSloColumns } from "./slo.js";
 import { COMPARED, nameOf } from "./words/figureRows.js";
 import { columns, inSections, listed, type Style, titled, wrapped } from "./words/layout.js";
 import { abridged, alikeText, bare, COMPARED_COLUMNS, type Column, ofService, sideBySide } from "./words/sideBySide.js";
@@ -26,6 +27,7 @@ const FIGURES: Readonly<Record<string, (result: Result) => Estimate | null>> = {
 
 /** One row a place: what is varied, the design, and each figure of one service with its interval; empty where nothing can be. */
 export function sweepCsv({ vary, points }: Sweep): string {
+  const sloColumns = listSloColumns({ vary, points });
   const names = Object.keys(FIGURES);
   const head = [
     ...vary.map(({ name }) => name),
@@ -35,6 +37,7 @@ export function sweepCsv({ vary, points }: Sweep): string {
     "objectives",
     ...COMPARED.flatMap(columnsOf),
     ...columnsOf("forecast.downtimePerYear"),
+    ...sloColumns.map(([name]) => name),
   ];
   const rows = points.map(({ at, result }): Cell[] => [
     ...vary.map(({ name }) => at[name]!),
@@ -44,6 +47,7 @@ export function sweepCsv({ vary, points }: Sweep): string {
     result && verdictOf(result),
     ...COMPARED.flatMap((key) => cellsOf(result && (result[key] as Estimate | null))),
     ...cellsOf(result?.forecast?.perService.downtimePerYear ?? null),
+    ...sloColumns.map(([, cell]) => cell(result)),
   ]);
   return csvText([head, ...rows]);
 }

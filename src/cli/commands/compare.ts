@@ -5,6 +5,7 @@ import { willDo } from "../../answers/rows.js";
 import { eachAwaited, InputProblems, inputProblem } from "../../library/inputProblems.js";
 import { briefCompare, compareText } from "../../report/comparison.js";
 import { resultCsv } from "../../report/csv.js";
+import { withSloText } from "../../report/slo.js";
 import type { Overrides } from "../../scenario/overrides.js";
 import type { Question } from "../../study/answer.js";
 import { compare } from "../../study/compare/compare.js";
@@ -13,6 +14,7 @@ import { forSameWork } from "../../study/compare/sameWork.js";
 import { askOf, withAskFlags } from "../flags/askFlags.js";
 import { withOutputFlags } from "../flags/outputFlags.js";
 import { overridesOf, withScenarioFlags } from "../flags/scenarioFlags.js";
+import { withSloFlags } from "../flags/sloFlags.js";
 import { conclude, told } from "../outputs/conclude.js";
 import { fileToWrite } from "../outputs/fileToWrite.js";
 import { writeWhole } from "../outputs/write.js";
@@ -26,7 +28,7 @@ export const isLong = true;
 export const describe = "several architectures, or several scenarios, on the same failures";
 
 export const builder = (yargs: Argv): Argv =>
-  withOutputFlags(withAskFlags(withScenarioFlags(yargs)), ["downtime", "cost", "forecast"])
+  withOutputFlags(withAskFlags(withSloFlags(withScenarioFlags(yargs))), ["downtime", "cost", "forecast"])
     .positional("others", { type: "string", array: true, describe: "more scenario files" })
     .example("$0 compare --arch active-passive,n+1", "two architectures, each with its own number of nodes")
     .example("$0 compare a.yaml b.yaml --chart both.svg", "two scenarios, with a chart");
@@ -50,7 +52,7 @@ export async function handler(flags: Record<string, unknown>): Promise<number> {
       csv && (() => writeWhole(csv, resultCsv(comparison.results))),
       () => writePictures(pictures, "comparison", comparison, origin),
     ],
-    () => told(flags, comparison, inJson(compareSchema), flags.details ? compareText : briefCompare),
+    () => told(flags, comparison, inJson(compareSchema), withSloText(flags.details ? compareText : briefCompare)),
   );
   return comparison.results.every(willDo) ? Exit.DONE : Exit.MISSED;
 }

@@ -9,18 +9,21 @@ import { briefText } from "../../report/answer/briefText.js";
 import { resultText } from "../../report/answer/resultText.js";
 import { resultCsv } from "../../report/csv.js";
 import { againstText } from "../../report/history.js";
+import { withSloText } from "../../report/slo.js";
 import { briefStack, stackText } from "../../report/stack.js";
 import { replayFlags } from "../../report/words/groundsText.js";
 import type { Style } from "../../report/words/layout.js";
 import { answer } from "../../study/answer.js";
 import { inputUncertainty, type Varied } from "../../study/inputUncertainty.js";
 import { type Ask, withPart } from "../../study/method/ask.js";
+import { addSlo, addStackSlo } from "../../study/slo/assessSlo.js";
 import { answerStack } from "../../study/stack/stackAnswer.js";
 import { askOf, withAskFlags } from "../flags/askFlags.js";
 import { historyNamed, withHistoryBeside } from "../flags/historyFlags.js";
 import { withOutputFlags } from "../flags/outputFlags.js";
 import { overridesOf, withScenarioFlags } from "../flags/scenarioFlags.js";
 import { withShardFlags } from "../flags/shardFlags.js";
+import { withSloFlags } from "../flags/sloFlags.js";
 import { conclude, told } from "../outputs/conclude.js";
 import { fileToWrite } from "../outputs/fileToWrite.js";
 import { writeWhole } from "../outputs/write.js";
@@ -50,7 +53,7 @@ export const CHARTS = [
 export const builder = (yargs: Argv): Argv => withShardFlags(withRunFlags(yargs));
 
 export const withRunFlags = (yargs: Argv): Argv =>
-  withOutputFlags(withHistoryBeside(withAskFlags(withScenarioFlags(yargs))), CHARTS);
+  withOutputFlags(withHistoryBeside(withAskFlags(withSloFlags(withScenarioFlags(yargs)))), CHARTS);
 
 /** The share of a time limit that goes into figures; in the rest is looked at what presets leave open, or for single points of failure. */
 const FOR_THE_ANSWER = 0.75;
@@ -80,18 +83,20 @@ export async function handler(flags: Record<string, unknown>): Promise<number> {
   const isCluster = "asked" in question;
   if (flags.shard !== undefined && (!isCluster || ask.replications === "auto"))
     throw inputProblem("--shard", isCluster ? UNCOUNTED : OF_A_STACK);
-  const found = isCluster ? answerCluster(question, ask) : answerStack(question, withPart(ask, FOR_THE_ANSWER));
+  const found = isCluster
+    ? answerCluster(question, ask)
+    : addStackSlo(answerStack(question, withPart(ask, FOR_THE_ANSWER)), question, ask);
   const result = withHistory?.(found, isCluster ? question.asked.scenario : undefined) ?? found;
   endProgress();
   const write = csv && (() => writeWhole(csv, resultCsv([result])));
   if ("services" in result)
     await conclude([write, () => writePictures(pictures, "stack", result, { scenarios: [file] })], () =>
-      told(flags, result, inJson(stackSchema), andHistory(flags.details ? stackText : briefStack)),
+      told(flags, result, inJson(stackSchema), andHistory(withSloText(flags.details ? stackText : briefStack))),
     );
   else {
     const origin = { scenarios: [file], replay: replayFlags(result) };
     await conclude([write, () => writePictures(pictures, "result", result, origin)], () =>
-      told(flags, result, inJson(resultSchema), andHistory(flags.details ? resultText : briefText)),
+      told(flags, result, inJson(resultSchema), andHistory(withSloText(flags.details ? resultText : briefText))),
     );
   }
   return exitOf(result);
@@ -108,7 +113,7 @@ function answerCluster(varied: Varied, ask: Ask): Result {
   const found = answer(question.scenario, question.design, withPart(ask, FOR_THE_ANSWER));
   // A shard comes this far where there was too little for a block.
   pool.divide?.([]);
-  return { ...found, ...inputUncertainty(varied, found, ask) };
+  return { ...addSlo(found, question, withPart(ask, FOR_THE_ANSWER)), ...inputUncertainty(varied, found, ask) };
 }
 
 /** 1 when an objective is missed or undecided. */

@@ -5,14 +5,19 @@ import { text } from "./given.js";
 /** The keys of `slo:`, by the flag that sets each. */
 const KEYS = { slo: "slo.target", window: "slo.window", "longer-than": "slo.longerThan" } as const;
 
+/** What each SLO flag means. */
+export const SLO_HELP = {
+  slo: "can this SLO be kept? A target such as 99.9%, or a Sloth, Pyrra or OpenSLO file",
+  window: "the SLO's window: 7d, 28d, month, quarter (default: 30d)",
+  "longer-than": "also the chance of an outage longer than this in a window: 15min",
+  "slo-name": "which of the SLOs in the files to use (default: the strictest)",
+} as const;
+
 /** Adds the flags that ask whether an SLO can be kept. */
 export const withSloFlags = <T>(yargs: Argv<T>): Argv<T> =>
-  yargs.options({
-    slo: text("SLO:", "can this SLO be kept? A target such as 99.9%, or a Sloth, Pyrra or OpenSLO file"),
-    window: text("SLO:", "the SLO's window: 7d, 28d, month, quarter (default: 30d)"),
-    "longer-than": text("SLO:", "also the chance of an outage longer than this in a window: 15min"),
-    "slo-name": text("SLO:", "which of the SLOs in the files to use (default: the strictest)"),
-  }) as unknown as Argv<T>;
+  yargs.options(
+    Object.fromEntries(Object.entries(SLO_HELP).map(([flag, help]) => [flag, text("SLO:", help)])),
+  ) as Argv<T>;
 
 /** Converts the SLO flags of a call into overrides of the scenario. */
 export const readSloFlags = (flags: Readonly<Record<string, unknown>>): Overrides =>

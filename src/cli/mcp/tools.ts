@@ -7,6 +7,7 @@ import { resultSchema } from "../../answers/result.js";
 import { importSchema } from "../../answers/review.js";
 import { estimate } from "../../figures/forms.js";
 import { helpOf } from "../flags/scenarioFlags.js";
+import { SLO_HELP } from "../flags/sloFlags.js";
 
 /** A command as an assistant asks it. */
 export interface Tool {
@@ -45,6 +46,7 @@ const asked = flags(
 const ofCluster = given.extend({
   ...flags("arch", "nodes", "need", "platform", "repair-contract", "witness", "fencing"),
   ...asked,
+  ...Object.fromEntries(Object.entries(SLO_HELP).map(([name, help]) => [name, one(help)])),
   set,
   "max-time": one("Time after which it answers with what it has: 10s."),
 });
@@ -57,6 +59,7 @@ const figures = resultSchema
     outagesPerYear: true,
     objectives: true,
     warnings: true,
+    slo: true,
   })
   .extend({
     cost: z

@@ -48,5 +48,17 @@ export function importSystem(system: System, environment?: EnvironmentName): Imp
   const { name, why } = chooseEnvironment(system, environment);
   const effect = name === "none" ? "only the cluster fails" : "adds site, network and release outages";
   const leftOut = system.leftOut.filter(({ text }) => name !== "cloud" || text !== REGION_LOSS);
-  return importedOf({ ...system, leftOut }, [{ path: ["environment"], value: name, comment: `${why}; ${effect}` }]);
+  return importedOf({ ...system, leftOut }, [
+    { path: ["environment"], value: name, comment: `${why}; ${effect}` },
+    ...listSloFields(system),
+  ]);
+}
+
+function listSloFields({ slo: imported }: System): Field[] {
+  if (!imported) return [];
+  const { slo, at, name } = imported;
+  return said<Field>(
+    { path: ["slo", "target"], value: slo.target, comment: `${placeText(at)}: ${name}, treated as time-based` },
+    slo.window !== undefined && { path: ["slo", "window"], value: slo.window },
+  );
 }

@@ -1,77 +1,114 @@
 import type { Result } from "../../answers/result.js";
-import type { SloFigures, SloResult } from "../../answers/slo.js";
+import type { SloResult } from "../../answers/slo.js";
 import type { StackResult } from "../../answers/stack.js";
 import { designNamed } from "../../architectures/registry.js";
 import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
 import type { ClusterSpec } from "../../cluster/spec.js";
+import { YEAR } from "../../notation/units/duration.js";
 import type { Scenario } from "../../scenario/scenario.js";
 import type { Slo } from "../../scenario/slo.js";
 import { observationOf, type Question } from "../answer.js";
+import { type EnvironmentOutage, listEnvironmentOutages, listModeledOutages } from "../forecast/environmentOutages.js";
+import { addEnvironment } from "../forecast/stackForecast.js";
+import { replaceSpec } from "../forecast/withoutEnvironment.js";
 import { type Ask, withPart } from "../method/ask.js";
-import { onPlatform } from "../onPlatform.js";
 import { modelOf, type StackQuestion } from "../stack/stackQuestion.js";
 import { observationOf as observeStack } from "../stack/whole.js";
-import { computeErrorBudget, estimateSlo } from "./estimateSlo.js";
+import { computeErrorBudget, estimateSlo, type KnownDowntime } from "./estimateSlo.js";
+import type { Subject } from "./simulateWindows.js";
 
 /** Adds the figures of the scenario's SLO, if it has one, to the result of a cluster. */
 export function addSlo(result: Result, question: Question, ask: Ask): Result {
-  const { slo } = question.scenario;
-  if (!slo) return result;
+  const { scenario } = question;
+  if (!scenario.slo) return result;
   const { services, unavailability } = result.perService;
   const causes = new Map(Object.entries(result.downtimeByOrigin).map(([cause, { mean }]) => [cause, mean ?? 0]));
   // With several services, the causes of the main result are those of any one of them being down.
   const known = { unavailability: unavailability.mean, causes, areCausesApproximate: services > 1 };
-  const figures = estimateSlo(describeCluster(question), slo, withPart(ask, 0.5), known);
-  const production = placeInProduction(question.scenario);
-  const inProduction = production && {
-    environment: question.scenario.environment.name,
-    ...estimateSlo(describeCluster(production), slo, ask),
-  };
-  return { ...result, slo: { ...assemble(slo, figures), ...(inProduction && { inProduction }) } };
-}
-
-/** The same cluster with its typical environment in the model; undefined if the scenario names an environment itself. */
-function placeInProduction(scenario: Scenario): Question | undefined {
-  const { isModeled, otherSpec, modeledOutages, otherOutages } = scenario.environment;
-  if (isModeled) return undefined;
-  const addOutages = (spec: ClusterSpec, outages: readonly DisruptionSpec[]): ClusterSpec => ({
-    ...spec,
-    disruptions: [...(spec.disruptions ?? []), ...outages],
-  });
-  // The platform has been applied to `spec`, but not yet to `otherSpec`.
-  const platform = scenario.platform && { ...scenario.platform, notes: undefined };
-  const placed = otherSpec
-    ? onPlatform({ ...scenario, platform, spec: addOutages(otherSpec, [...modeledOutages, ...otherOutages]) })
-    : { ...scenario, spec: addOutages(scenario.spec, otherOutages) };
-  return { scenario: placed, design: designNamed(placed.architecture, placed.spec) };
+  const modeled = { subject: describeCluster(question), known };
+  const slo = assess(scenario, scenario.slo, ask, modeled, () => ({
+    subject: describeCluster(placeInProduction(scenario)),
+    known: { unavailability: computeForecastShare(result) },
+  }));
+  return { ...result, slo };
 }
 
 /** Adds the figures of the scenario's SLO, if it has one, to the result of a stack. */
 export function addStackSlo(result: StackResult, question: StackQuestion, ask: Ask): StackResult {
-  const { slo } = question.scenario;
-  if (!slo) return result;
-  const causes = new Map(Object.entries(result.services).map(([name, { wouldSave }]) => [name, wouldSave]));
-  const known = { unavailability: result.unavailability.mean, causes };
-  const figures = estimateSlo(describeStack(question), slo, withPart(ask, 0.5), known);
-  return { ...result, slo: assemble(slo, figures) };
+  const { scenario } = question;
+  if (!scenario.slo) return result;
+  const services = scenario.stack!.members.map(({ name }) => [name, result.services[name]!.wouldSave] as const);
+  const listCauses = (outages: readonly EnvironmentOutage[]) => {
+    const causes = new Map(services);
+    for (const { cause, unavailability } of outages)
+      causes.set(cause, (causes.get(cause) ?? 0) + unavailability * YEAR);
+    return causes;
+  };
+  const known = { unavailability: result.unavailability.mean, causes: listCauses(listModeledOutages(scenario)) };
+  const slo = assess(scenario, scenario.slo, ask, { subject: describeStack(question), known }, () => ({
+    subject: describeStack(placeStackInProduction(question)),
+    known: { unavailability: computeForecastShare(result), causes: listCauses(listEnvironmentOutages(scenario)) },
+  }));
+  return { ...result, slo };
 }
 
-const describeCluster = ({ scenario, design }: Question) => ({
+/** A model, and what is already known of its downtime. */
+interface Case {
+  readonly subject: Subject;
+  readonly known: KnownDowntime;
+}
+
+function assess({ environment }: Scenario, slo: Slo, ask: Ask, modeled: Case, inProduction: () => Case): SloResult {
+  const { target, window, longerThan } = slo;
+  const estimate = ({ subject, known }: Case, share: number) => estimateSlo(subject, slo, withPart(ask, share), known);
+  return {
+    target: target ?? null,
+    window,
+    errorBudget: target === undefined ? null : computeErrorBudget(target, window),
+    ...(longerThan !== undefined && { longerThan }),
+    ...estimate(modeled, environment.isModeled ? 1 : 0.5),
+    ...(!environment.isModeled && { inProduction: { environment: environment.name, ...estimate(inProduction(), 1) } }),
+  };
+}
+
+/** The unavailability of one service in the production forecast. */
+const computeForecastShare = ({ forecast }: Pick<Result, "forecast">): number | undefined =>
+  forecast && forecast.perService.downtimePerYear.mean / YEAR;
+
+/** The same cluster with its typical environment in the model. */
+function placeInProduction(scenario: Scenario): Question {
+  const { otherSpec, modeledOutages, otherOutages } = scenario.environment;
+  const addOutages = (spec: ClusterSpec, outages: readonly DisruptionSpec[]): ClusterSpec => ({
+    ...spec,
+    disruptions: [...(spec.disruptions ?? []), ...outages],
+  });
+  const placed = otherSpec
+    ? replaceSpec(scenario, addOutages(otherSpec, [...modeledOutages, ...otherOutages]))
+    : { ...scenario, spec: addOutages(scenario.spec, otherOutages) };
+  return { scenario: placed, design: designNamed(placed.architecture, placed.spec) };
+}
+
+/** The same stack with its typical environment in the model. */
+function placeStackInProduction({ scenario, clusters }: StackQuestion): StackQuestion {
+  const { modeledOutages, otherOutages } = scenario.environment;
+  const environment = {
+    ...scenario.environment,
+    modeledOutages: [...modeledOutages, ...otherOutages],
+    otherOutages: [],
+  };
+  const placed = { ...scenario, environment };
+  const stack = addEnvironment(placed, scenario.stack!);
+  return { scenario: placed, stack, clusters: stack.members.map((_, member) => clusters[member] ?? null) };
+}
+
+const describeCluster = ({ scenario, design }: Question): Subject => ({
   model: design.model,
   observation: { ...observationOf(scenario), charges: undefined },
   seed: scenario.seed,
 });
 
-const describeStack = (question: StackQuestion) => ({
+const describeStack = (question: StackQuestion): Subject => ({
   model: modelOf(question, false),
   observation: { ...observeStack(question), charges: undefined },
   seed: question.scenario.seed,
-});
-
-const assemble = ({ target, window, longerThan }: Slo, figures: SloFigures): SloResult => ({
-  target: target ?? null,
-  window,
-  errorBudget: target === undefined ? null : computeErrorBudget(target, window),
-  ...(longerThan !== undefined && { longerThan }),
-  ...figures,
 });
