@@ -82,6 +82,17 @@ describe("the environment updated by a record", () => {
     },
   );
 
+  it("is offered for a stack too", async () => {
+    const stack = "stack: {services: {web: {architecture: single}}}\n";
+    const [text, { since, until }] = writeRecord(2, 15, 2 * HOUR);
+    const solve = async (scenario: string) => {
+      const words = ["solve", "s.yaml", "--history", "h.csv", "--since", since, "--until", until, "--json"];
+      return JSON.parse((await hasim(words, { "s.yaml": scenario, "h.csv": text })).stdout);
+    };
+    const update = (await solve(stack)).history.updatedEnvironment;
+    expect((await solve(stack + update.scenario)).downtimePerYear.mean / update.downtimePerYear).toBeCloseTo(1, 2);
+  });
+
   it("keeps the downtime of countless short outages, at a rate that can be simulated", () => {
     const { outageRate, downtimePerYear } = compare(SERVER, 1, 1000, 36).history.updatedEnvironment!;
     expect(outageRate).toBe(100);

@@ -47,12 +47,11 @@ export function addHistory<Answer extends Result | StackResult>(
 
 /** What to expect from now on: by the record alone, by the environment's presets, and by both. */
 function describeOutlook(
-  result: Result | StackResult,
+  { forecast }: Result | StackResult,
   scenario: Scenario,
   observed: Observed,
 ): Pick<AgainstHistory, "forecast" | "production" | "updatedEnvironment"> {
   const byRecord = { forecast: forecastDowntime(observed, YEAR) };
-  const forecast = "forecast" in result ? result.forecast : undefined;
   if (!forecast) return byRecord;
   const share = shareOfWeek(observed.serviceHours);
   const { mean, low, high } = forecast.perService.downtimePerYear;

@@ -1,9 +1,9 @@
 import type { AgainstHistory } from "../../answers/fit.js";
 import type { Forecast } from "../../answers/forecast.js";
 import { YEAR } from "../../notation/units/duration.js";
-import { MAX_CALIBRATION } from "../../scenario/environment/calibration.js";
+import { calibrateOutage, MAX_CALIBRATION } from "../../scenario/environment/calibration.js";
 import type { Scenario } from "../../scenario/scenario.js";
-import { listEnvironmentOutages, sumUnavailability } from "../forecast/environmentOutages.js";
+import { type EnvironmentOutage, listEnvironmentOutages, sumUnavailability } from "../forecast/environmentOutages.js";
 import type { Observed } from "./observed.js";
 import { totalOf } from "./outages.js";
 import { shareOfWeek } from "./serviceClock.js";
@@ -28,14 +28,14 @@ export function updateEnvironment(
   forecast: Pick<Forecast, "environment" | "isModeled" | "perService">,
   { tracks, serviceHours }: Pick<Observed, "tracks" | "serviceHours">,
 ): AgainstHistory["updatedEnvironment"] {
-  const presets = listEnvironmentOutages(scenario);
-  const current = sumUnavailability(presets);
+  const current = sumUnavailability(listEnvironmentOutages(scenario));
   if (current === 0) return undefined;
-  // An earlier calibration is taken out again, or the same record would count twice.
-  const { outageRate = 1, outageDuration = 1 } = scenario.environment.calibration ?? {};
-  const rate = presets.reduce((sum, one) => sum + one.rate, 0) / (1 - current) / outageRate;
-  const duration = current / (1 - current) / (rate * outageRate * outageDuration);
+  /** The unavailability that the rest of the model has. */
   const rest = Math.max(0, (1 - forecast.perService.availability.mean - current) / (1 - current));
+  const presets = recalibrate(scenario, { outageRate: 1, outageDuration: 1 });
+  const outageFrequency = presets.reduce((sum, one) => sum + one.rate, 0);
+  const rate = outageFrequency / (1 - sumUnavailability(presets));
+  const duration = sumUnavailability(presets) / outageFrequency;
 
   const outages = tracks.flatMap((track) => track.outages);
   const downtime = totalOf(outages);
@@ -61,7 +61,23 @@ export function updateEnvironment(
     environment: forecast.environment,
     ...factors,
     recordWeight: expected / (PRIOR_OUTAGES + expected),
-    downtimePerYear: (secondsPerYear * (findLoad() + rest)) / (1 + findLoad()),
+    downtimePerYear: secondsPerYear * (rest + (1 - rest) * sumUnavailability(recalibrate(scenario, factors))),
     scenario: (forecast.isModeled ? "" : `environment: ${forecast.environment}\n`) + calibration,
   };
+}
+
+/** Lists the environment's outages with these factors in place of an earlier calibration, so that no record counts twice. */
+function recalibrate(
+  { environment }: Pick<Scenario, "environment">,
+  factors: { outageRate: number; outageDuration: number },
+): EnvironmentOutage[] {
+  const { outageRate = 1, outageDuration = 1 } = environment.calibration ?? {};
+  const change = {
+    outageRate: factors.outageRate / outageRate,
+    outageDuration: factors.outageDuration / outageDuration,
+  };
+  const outages = [...environment.modeledOutages, ...environment.otherOutages].map((one) =>
+    calibrateOutage(one, change),
+  );
+  return listEnvironmentOutages({ environment: { ...environment, modeledOutages: outages, otherOutages: [] } });
 }
