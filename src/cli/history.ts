@@ -33,7 +33,7 @@ export function addingHistory(file: string, flags: Readonly<Record<string, unkno
   const sources = [readSource(file)];
   const observed = observedOf(sources, options);
   warnOfFuture(observed);
-  return (result: Result | StackResult, scenario?: Scenario): Result | StackResult =>
+  return (result: Result | StackResult, scenario: Scenario): Result | StackResult =>
     addHistory(result, scenario, options, (chosen, hours) =>
       chosen === options && !hours ? observed : observedOf(sources, chosen, hours),
     );

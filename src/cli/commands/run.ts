@@ -86,7 +86,7 @@ export async function handler(flags: Record<string, unknown>): Promise<number> {
   const found = isCluster
     ? answerCluster(question, ask)
     : addStackSlo(answerStack(question, withPart(ask, FOR_THE_ANSWER)), question, ask);
-  const result = withHistory?.(found, isCluster ? question.asked.scenario : undefined) ?? found;
+  const result = withHistory?.(found, isCluster ? question.asked.scenario : question.scenario) ?? found;
   endProgress();
   const write = csv && (() => writeWhole(csv, resultCsv([result])));
   if ("services" in result)

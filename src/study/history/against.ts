@@ -27,20 +27,20 @@ const orBound = ({ mean, high }: Estimate): number => mean ?? (Number.isFinite(h
  */
 export function addHistory<Answer extends Result | StackResult>(
   result: Answer,
-  scenario: Scenario | undefined,
+  scenario: Scenario,
   options: HistoryOptions,
   observe: (options: HistoryOptions, hours: ServiceHours | undefined) => Observed,
 ): Answer & { readonly history: AgainstHistory } {
   // Like is compared with like: planned work counts where the model's downtime has some.
   const planned = options.planned === undefined && "planned" in result && (result.planned.mean ?? 0) > 0;
-  const hours = !scenario || scenario.stack ? undefined : serviceHoursOf(scenario.objectives);
-  const environment = scenario?.environment.modeledOutages.map(({ origin }) => origin) ?? [];
+  const hours = scenario.stack ? undefined : serviceHoursOf(scenario.objectives);
+  const environment = scenario.environment.modeledOutages.map(({ origin }) => origin);
   const observed = observe(planned ? { ...options, planned } : options, hours);
   return {
     ...result,
     history: {
       ...against(result, observed, environment),
-      ...(scenario && describeOutlook(result, scenario, observed)),
+      ...describeOutlook(result, scenario, observed),
     },
   };
 }
