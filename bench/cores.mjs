@@ -15,12 +15,13 @@ const CASES = {
   drill: "drill --platform etcd --fault kill --trials 500000",
   verify: `verify ${["L1", "L2", "L3", "L4"].map((name) => `scenarios/reference/${name}.yaml`).join(" ")} --seeds 1,2,3`,
   capacity: "capacity --demand 4000/s --capacity-per-node 200/s --growth 100%/y --horizon 3y --availability 99.9%",
-  plan: "plan --rto region=15min --third-site false",
-  flips: "plan scenarios/decisions/one-similar-service.yaml",
-  training: "plan scenarios/decisions/training-job.yaml",
-  large: "plan --state stateless --demand 40000/s --capacity-per-node 1000/s --availability 99.99% --rto zone=5min",
-  race: "plan scenarios/bench/six-data-centres.yaml",
-  thorough: "plan scenarios/decisions/training-job.yaml --thorough",
+  plan: "plan --rto region=15min --third-site false --environment none",
+  flips: "plan scenarios/decisions/one-similar-service.yaml --environment none",
+  training: "plan scenarios/decisions/training-job.yaml --environment none",
+  large:
+    "plan --state stateless --demand 40000/s --capacity-per-node 1000/s --availability 99.99% --rto zone=5min --environment none",
+  race: "plan scenarios/bench/six-data-centres.yaml --environment none",
+  thorough: "plan scenarios/decisions/training-job.yaml --thorough --environment none",
 };
 
 /** What stands before the command, and its workers. One thread is not one core: Node compiles and collects on the others. */

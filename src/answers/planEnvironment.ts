@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { number, text } from "../figures/forms.js";
+import { type Filled, number, text } from "../figures/forms.js";
 
 /** The environment that a plan assumed, or what a typical one would add. */
 export const environmentSummarySchema = z.object({
@@ -14,7 +14,7 @@ export const environmentSummarySchema = z.object({
   causes: z.array(z.object({ cause: text, downtimePerYear: number, share: number })).describe("Largest first."),
   text,
 });
-export type EnvironmentSummary = z.output<typeof environmentSummarySchema>;
+export type EnvironmentSummary = Filled<typeof environmentSummarySchema>;
 
 const measure = z.object({
   measure: text.describe("A practice, spread (more zones or racks), or node (the next larger cluster)."),
@@ -23,7 +23,7 @@ const measure = z.object({
   downtimeSavedPerYear: number.describe("Seconds, with everything else as recommended. Negative if it adds downtime."),
   isChosen: z.boolean(),
 });
-export type Measure = z.output<typeof measure>;
+export type Measure = Filled<typeof measure>;
 
 /** Practices and hardware side by side. */
 export const measuresSchema = z.object({
@@ -32,7 +32,7 @@ export const measuresSchema = z.object({
     .nullable()
     .describe("Whether canary releases buy more than another node; null if neither is clearly ahead."),
 });
-export type Measures = z.output<typeof measuresSchema>;
+export type Measures = Filled<typeof measuresSchema>;
 
 /** A class of disruption that an RTO or RPO without a class does not cover. */
 export const notCoveredSchema = z.object({
@@ -47,4 +47,4 @@ export const notCoveredSchema = z.object({
     .describe("True: found from the durations of the recovery steps, without a search or a simulation of the cluster."),
   text,
 });
-export type NotCovered = z.output<typeof notCoveredSchema>;
+export type NotCovered = Filled<typeof notCoveredSchema>;

@@ -5,7 +5,7 @@ import { hasim } from "../cli/hasim.js";
 const QUICK = ["--architectures", "single,active-passive", "--repair-contracts", "four-hour", "--max-nodes", "2"];
 
 test("a budget and what may be considered can be said in flags alone", async () => {
-  const { stdout, code } = await hasim(["plan", "--budget", "$6000/y", ...QUICK, "--json"]);
+  const { stdout, code } = await hasim(["plan", "--budget", "$6000/y", "--environment", "none", ...QUICK, "--json"]);
   expect(code).toBe(1);
   const plan = JSON.parse(stdout);
   expect(plan.candidates.map(({ id }: { id: string }) => id)).toEqual([

@@ -84,7 +84,7 @@ describe("hasim plan", () => {
   const files = { "x.yaml": decision("money-alone"), "old.json": "{}" };
 
   it("writes the advice for run, and keeps the plan for the next one", async () => {
-    const words = ["plan", "x.yaml", "--out", "plan.yaml", "--save", "new.json", "--buy"];
+    const words = ["plan", "x.yaml", "--environment", "none", "--out", "plan.yaml", "--save", "new.json", "--buy"];
     const { code, stdout, files: written } = await hasim(words, files);
     expect([code, written]).toEqual([0, ["new.json", "old.json", "plan.yaml", "x.yaml"]]);
     expect(stdout).toMatch(/server +2 +\$12,000 +\$24,000/);

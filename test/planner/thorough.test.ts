@@ -22,6 +22,7 @@ it("takes what there is today to copy as the scenario says", { tags: "deep" }, (
   const pair = { architecture: "active-passive", nodes: 2 };
   const { options } = plan({
     ...pair,
+    environment: "none",
     replication: { mode: "async" },
     needs: { today: pair, constraints: { maxNodes: 2 } },
   });

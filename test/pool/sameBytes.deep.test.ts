@@ -55,8 +55,16 @@ describe("whoever does its tasks, the same bytes come of", () => {
       downtimeCost: "$500/min",
       constraints: { architectures: ["single", "active-passive"], maxNodes: 2 },
     };
-    const met = await sameByStrangers(() => plan({ needs }));
+    const met = await sameByStrangers(() => plan({ environment: "none", needs }));
     expect([...met]).toEqual(expect.arrayContaining(["chain", "flip", "levers", "replications"]));
+  });
+
+  it("a plan with an environment and practices", async () => {
+    const needs = {
+      downtimeCost: "$100/min",
+      constraints: { architectures: ["single"], repairContracts: ["four-hour"] },
+    };
+    expect(await sameByStrangers(() => plan({ state: "stateless", needs }))).toContain("flip");
   });
 
   it("a plan whose candidates are simulated, and looked at again", async () => {
@@ -64,7 +72,7 @@ describe("whoever does its tasks, the same bytes come of", () => {
       objectives: { rto: { region: "2h" } },
       constraints: { architectures: ["active-passive", "warm-standby"], maxNodes: 2 },
     };
-    expect(await sameByStrangers(() => plan({ needs }))).toContain("years");
+    expect(await sameByStrangers(() => plan({ environment: "none", needs }))).toContain("years");
   });
 
   it.each(Object.entries(PLATFORMS))("drills of %s", async (platform, { faults }) => {

@@ -11,7 +11,7 @@ import { hasim, somewhere } from "../hasim.js";
 const B = resolve("scenarios/bench/problem-b.yaml");
 const run = (replications: number) => ["run", B, "--method", "crude", "--replications", `${replications}`, "--json"];
 const sweep = (nodes: string) => `sweep --arch n+1 --vary nodes=${nodes} --max-events 20000 --json`.split(" ");
-const PLAN = "plan --rto 48h --json".split(" ");
+const PLAN = "plan --rto 48h --environment none --json".split(" ");
 
 /** HASIM_KILLS=100 for the long form. */
 const KILLS = Number(process.env.HASIM_KILLS ?? 12);

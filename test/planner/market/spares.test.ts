@@ -16,7 +16,7 @@ const question = (text: string, availability: string) => ({
   text,
   fileName: "x.yaml",
   catalogue,
-  overrides: { "objectives.availability": availability },
+  overrides: { environment: "none", "objectives.availability": availability },
 });
 
 function mostNodes(architecture: string, availability: string): number {
