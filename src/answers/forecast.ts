@@ -18,6 +18,7 @@ export const forecast = z
     isModeled: z
       .boolean()
       .describe("True if the scenario names the environment, so that all other figures and the verdicts include it."),
+    covers: z.enum(["all", "cluster"]).describe("cluster: the RTO and the RPO are judged without the environment."),
     ...downtime,
     perService: z.object(downtime).describe("The same for one service, where a cluster hosts several."),
     clusterDowntimePerYear: number.describe("Seconds of one service's downtime that do not come from the environment."),

@@ -21,7 +21,7 @@ import {
 import { listWarnings } from "./forecast/words.js";
 import { grounds, list, type Report, table, warningTexts } from "./page/report.js";
 import { judgement, objectiveTable } from "./page/resultReport.js";
-import { figureRows, KEYS } from "./words/figureRows.js";
+import { figureRows, KEYS, nameOf } from "./words/figureRows.js";
 import { columns, inSections, listed, type Paint, titled, wrapped } from "./words/layout.js";
 import { sideBySide } from "./words/sideBySide.js";
 import { cut, inBrief, linesAt, shortened } from "./words/tenSeconds.js";
@@ -38,12 +38,14 @@ export const briefStack = inBrief<StackResult>((result, paint, width) => {
   const most = Object.entries(result.services).sort(([, a], [, b]) => b.wouldSave - a.wouldSave);
   const judged = [...briefVerdicts(result.objectives, paint, width), ...formatRisks(result, paint, width, 1)];
   const summary = formatSummary(result, paint, width);
+  // The first lines of a forecast give the downtime already.
+  const figures = endToEndRows(result).filter(([name]) => !result.forecast || name !== nameOf("downtimePerYear"));
   const whole = [
     ...(summary.length > 0 ? [...summary, ""] : []),
     ...judged,
     ...(judged.length > 0 ? [""] : []),
     ...formatFiguresHeading(result),
-    ...told([...endToEndRows(result), ...briefCost(result.cost)], width),
+    ...told([...figures, ...briefCost(result.cost)], width),
     ...shortened(singleLines(result, width), 3, width),
   ];
   // Beside a forecast, blank lines give way to services.

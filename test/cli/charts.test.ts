@@ -65,6 +65,8 @@ describe("--chart", () => {
     const words = ["run", "--arch", "single", "--replications", "20", "--chart", "c.svg", "--draw", "layout"];
     const { code, stderr } = await hasim(words);
     expect(code).toBe(2);
-    expect(stderr).toMatch(/^--draw: this answer has nothing for "layout"; try "causes or outages or years"/);
+    expect(stderr).toMatch(
+      /^--draw: this answer has nothing for "layout"; try "causes or outages or years or forecast"/,
+    );
   });
 });

@@ -61,6 +61,14 @@ describe("a scenario is asked for step by step", () => {
     });
   });
 
+  it("writes the environment, and what an RTO covers in it", async () => {
+    const answer = async (answers: Record<string, string>) => (await interview(person(answers).asker)).text;
+    expect(await answer({ "Where does": "server-room" })).toMatch(/^environment: server-room #/m);
+    const design = { "want to know": "run", "how soon": "2min" };
+    expect(await answer({ ...design, "Where does": "cloud" })).toMatch(/^environment: cloud #.*covers: cluster #/ms);
+    expect(await answer({ ...design, "Where does": "none" })).not.toContain("covers");
+  });
+
   it("a wrong answer is explained where it is given, and by the question it belongs to", async () => {
     const { asker, complaints } = person({ "how soon": "2 parsec", busiest: "4000/s", "one server carry": "" });
     const { text } = await interview(asker);

@@ -40,7 +40,7 @@ describe("commands take a cluster's own files", () => {
     const folder = somewhere();
     await hasim(["import", "p", "--out", "s.yaml"], files, folder);
     const { stdout } = await hasim(["run", "s.yaml", ...QUICK, "--json"], {}, folder);
-    expect(await json("run", "p", ...QUICK)).toEqual(JSON.parse(stdout));
+    expect(await json("run", "p", "--environment", "datacenter", ...QUICK)).toEqual(JSON.parse(stdout));
   });
 
   it("puts the store's own file in the place of its addresses", async () => {
@@ -116,6 +116,47 @@ describe("commands take a cluster's own files", () => {
   ])("refuses %s", async (words, message) => {
     const { code, stderr } = await hasim(words, { ...files, "p.yml": patroni });
     expect([code, stderr]).toEqual([2, expect.stringContaining(message)]);
+  });
+});
+
+describe("the environment of an imported scenario", () => {
+  const findLine = (text: string, environment?: "server-room") =>
+    /^environment: .*/m.exec(importFiles({ f: text }, environment && { environment }).scenario)?.[0];
+  const onEc2 = zoo.replace("=b:", "=ip-10-0-0-2.ec2.internal:");
+  const database = { engine: "postgres", multi_az: true };
+  const resources = [{ address: "aws_db_instance.db", mode: "managed", type: "aws_db_instance", values: database }];
+  const plan = JSON.stringify({ terraform_version: "1.9.0", values: { root_module: { resources } } });
+  const node = (labels: string) => `apiVersion: v1\nkind: Node\nmetadata:\n  name: n\n  labels: {${labels}}\n`;
+
+  it.each([
+    ["a Terraform provider", plan, "cloud # f:1: a cloud provider's machines"],
+    ["a host name", onEc2, "cloud # f:5: a cloud provider's host name"],
+    ["a zone of AWS", node("topology.kubernetes.io/zone: eu-west-1a"), "cloud # f:5: a cloud provider's zone"],
+    ["a zone of Google", node("topology.kubernetes.io/zone: europe-west4-b"), "cloud # f:5: a cloud provider's zone"],
+    ["a managed platform", node("kubernetes.azure.com/mode: user"), "cloud # f:5: a managed Kubernetes service"],
+    ["a zone of one's own", node("topology.kubernetes.io/zone: basement"), "datacenter # assumed"],
+    ["a comment", `# was on ip-10-0-0-2.ec2.internal\n${zoo}`, "datacenter # assumed"],
+    ["backups in an object store", `${zoo}backup=b.s3.eu-west-1.amazonaws.com\n`, "datacenter # assumed"],
+  ])("follows from %s", (_, text, expected) => {
+    expect(findLine(text)).toContain(`environment: ${expected}`);
+  });
+
+  it("is the one that is asked for", async () => {
+    expect(findLine(onEc2, "server-room")).toContain("environment: server-room #");
+    const { stdout } = await hasim(["import", "zoo", "--environment", "none", "--out", "s.yaml"], files);
+    expect(stdout).toContain("environment: none (as requested)");
+    expect((await hasim(["import", "zoo", "--environment", "moon"], files)).code).toBe(2);
+    expect(() => findLine(zoo, "moon" as never)).toThrow('"moon" is not one of cloud, datacenter');
+  });
+
+  it("covers the loss of a region, which is otherwise listed as left out", () => {
+    expect(importFiles({ plan }).scenario).not.toContain("whole region");
+    expect(importFiles({ plan }, { environment: "none" }).scenario).toContain("whole region");
+  });
+
+  it("is not part of the model when a command takes the files directly", async () => {
+    const { stdout } = await hasim(["run", "n", ...QUICK, "--json"], { n: node("") });
+    expect(JSON.parse(stdout).forecast).toMatchObject({ environment: "datacenter", isModeled: false });
   });
 });
 

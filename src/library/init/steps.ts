@@ -50,7 +50,7 @@ const DOWNTIME_COST = { question: "What does an outage cost?", comment: "per tim
 const ENVIRONMENT: Step = {
   path: ["environment"],
   question: "Where does it run?",
-  comment: "cloud, datacenter, server-room or none: adds site, network and release outages",
+  comment: "where it runs: adds site, network and release outages",
   answer: [
     { value: "datacenter", label: "in a datacenter, with redundant power and cooling" },
     { value: "cloud", label: "in a public cloud" },
@@ -194,6 +194,16 @@ const RUN: readonly Step[] = [
   {
     path: ["objectives", "rto"],
     ...RTO,
+  },
+  {
+    path: ["objectives", "covers"],
+    question: "Which outages must end within that time?",
+    comment: "cluster: the RTO covers failures of the cluster; all: those of the environment too",
+    answer: [
+      { value: "cluster", label: "failures of the cluster itself" },
+      { value: "all", label: "all of them, bad releases and the loss of a site included" },
+    ],
+    when: (answers) => answers.has("objectives.rto") && answers.get("environment") !== "none",
   },
   {
     path: ["objectives", "availability"],

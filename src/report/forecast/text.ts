@@ -14,6 +14,7 @@ import {
   listSummaryRows,
   listWarnings,
   nameSubject,
+  suggestScope,
 } from "./words.js";
 
 /** Both numbers, the largest causes and the environment, in four lines at 80 columns. Nothing without a forecast. */
@@ -28,17 +29,15 @@ export function formatSummary(result: Forecasted, paint: Paint, width: number): 
   });
 }
 
-/** A line for each target that is at risk; if there are more than `max`, their names only. */
-export function formatRisks(
-  { forecast }: Forecasted,
-  paint: Paint,
-  width: number,
-  max = Number.POSITIVE_INFINITY,
-): string[] {
-  const risks = listRisks(forecast);
+/** A line for each target that is at risk; if there are more than `max`, their names only. Then any hint about a missed RTO. */
+export function formatRisks(result: Forecasted, paint: Paint, width: number, max = Number.POSITIVE_INFINITY): string[] {
+  const risks = listRisks(result.forecast);
   const texts =
     risks.length > max ? [`in production: ${risks.map(({ name }) => name).join(", ")}`] : risks.map(describeRisk);
-  return texts.flatMap((text) => formatRisk(text, paint, width));
+  return [
+    ...texts.flatMap((text) => formatRisk(text, paint, width)),
+    ...suggestScope(result).flatMap((text) => wrapped(text, width, 2)),
+  ];
 }
 
 const AT_RISK = "AT RISK  ";

@@ -99,7 +99,7 @@ export const nameEnvironment = ({ environment }: Forecast): string => environmen
 /** Says which environment a forecast is for, and how to change it if it was assumed. */
 export const describeEnvironment = (forecast: Forecast): string =>
   forecast.isModeled
-    ? `${nameEnvironment(forecast)}, included in all figures and verdicts`
+    ? `${nameEnvironment(forecast)}, included in ${forecast.covers === "all" ? "all figures and verdicts" : "all but the RTO and RPO"}`
     : `typical ${nameEnvironment(forecast)} assumed; set with --environment`;
 
 /** Both numbers, the largest causes and the environment, each with its label. */
@@ -124,11 +124,17 @@ export const listRisks = (forecast: Forecast | null | undefined): Forecast["atRi
 export const describeRisk = ({ name, expected }: Forecast["atRisk"][number]): string =>
   `${name}: in production, expect ${expected}`;
 
+/** Says how to judge the cluster alone, if an RTO is missed that also covers the outages of the environment. */
+export function suggestScope({ forecast, rto }: Forecasted): string[] {
+  const applies = forecast?.isModeled && forecast.covers === "all" && rto?.verdict === "missed";
+  return applies ? ["The RTO also covers the environment; objectives: {covers: cluster} excludes it."] : [];
+}
+
 /** What the range means, and what the other figures of the result cover. */
 export const explainForecast = (forecast: Forecast): string =>
   `90% of real services of this design in a ${nameEnvironment(forecast)} should have a long-run downtime within the range. ${
     forecast.isModeled
-      ? "The environment is part of the model, so all figures and verdicts include it."
+      ? `The environment is part of the model, so the figures and verdicts include it${forecast.covers === "all" ? "" : ", except those of the RTO and RPO"}.`
       : "All other figures and the verdicts leave the environment out; environment: or --environment includes it. changes: and practices: describe how your team works."
   }`;
 

@@ -11,7 +11,7 @@ import { worstLoss } from "../answer/lossWords.js";
 import { modelled, outOfScope, promiseOf, rtoRows } from "../answer/verdictText.js";
 import { workRows } from "../answer/workRows.js";
 import { buildForecastSection, listForecastFacts } from "../forecast/report.js";
-import { listRisks, listWarnings } from "../forecast/words.js";
+import { listRisks, listWarnings, suggestScope } from "../forecast/words.js";
 import { BACK_WITHIN, type Column, ofService, sideBySide } from "../words/sideBySide.js";
 import { grounds, list, type Part, type Report, table, warningTexts } from "./report.js";
 
@@ -106,6 +106,7 @@ function objectives(result: Result): Part[] {
     ...(all.some(({ name }) => /^r[tp]o/.test(name)) ? [TERMS] : []),
     ...objectiveTable(all),
     ...(rto ? table(rtoRows(rto)) : [`Recovery time one could promise: ${promiseOf(result)}.`]),
+    ...suggestScope(result),
     ...outOfScope(result),
     cost.outage
       ? `Outages cost ${money(cost.outage, cost.currency)} a year.`

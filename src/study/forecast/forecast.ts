@@ -57,6 +57,7 @@ export function forecastProduction(scenario: Scenario, modeled: Modeled): Foreca
   return {
     environment: name,
     isModeled,
+    covers: scenario.objectives.covers ?? "all",
     ...forecast(modeled.unavailability),
     perService,
     clusterDowntimePerYear: cluster * YEAR,

@@ -1,0 +1,188 @@
+import { describe, expect, it } from "vitest";
+import type { Forecast } from "../../src/answers/forecast.js";
+import type { Result } from "../../src/answers/result.js";
+import { rowsOf } from "../../src/answers/rows.js";
+import { compare, rows, stack } from "../../src/index.js";
+import { YEAR } from "../../src/notation/units/duration.js";
+import { withControl } from "../../src/page/engine/controls.js";
+import { figuresOf, ROUGH } from "../../src/page/engine/figures.js";
+import { play } from "../../src/page/engine/play.js";
+import { briefText } from "../../src/report/answer/briefText.js";
+import { resultText } from "../../src/report/answer/resultText.js";
+import { chartsOfResult } from "../../src/report/charts/chartsOf.js";
+import { briefCompare, compareText, comparisonReport } from "../../src/report/comparison.js";
+import { resultCsv } from "../../src/report/csv.js";
+import { describeDifference } from "../../src/report/forecast/designs.js";
+import { formatAvailability } from "../../src/report/forecast/words.js";
+import { resultReport } from "../../src/report/page/resultReport.js";
+import { briefStack, stackReport, stackText } from "../../src/report/stack.js";
+import { sweepCsv, sweepText } from "../../src/report/sweep.js";
+import { MOST_LINES } from "../../src/report/words/tenSeconds.js";
+import { missed, simulated } from "./samples.js";
+
+const HOUR = 3600;
+const STYLE = { colour: false, width: 80 };
+const QUICK = { method: "crude", replications: 2, mttfEvents: 100 } as const;
+
+/** A forecast of so many hours a year, of which the cluster causes 52.6 min. */
+function createForecast(hours: number, changes: Partial<Forecast> = {}): Forecast {
+  const [mean, low, high] = [hours * HOUR, (hours * HOUR) / 10, hours * HOUR * 10];
+  const downtime = {
+    downtimePerYear: { mean, low, high },
+    availability: { mean: 1 - mean / YEAR, low: 1 - high / YEAR, high: 1 - low / YEAR },
+  };
+  const shares = { release: 0.5, dependency: 0.25, zone: 0.15, cluster: 0.1 };
+  return {
+    environment: "server-room",
+    isModeled: false,
+    covers: "all",
+    ...downtime,
+    perService: downtime,
+    clusterDowntimePerYear: 1e-4 * YEAR,
+    causes: Object.entries(shares).map(([cause, share]) => ({ cause, share, downtimePerYear: share * mean })),
+    atRisk: [],
+    assumptions: [{ what: "disruption.release.every", value: "9 months", grade: "measured", source: "status pages" }],
+    ...changes,
+  };
+}
+
+const result: Result = { ...simulated, forecast: createForecast(8.8) };
+const atRisk: Result = {
+  ...result,
+  objectives: [missed.objectives[0]!],
+  forecast: createForecast(8.8, { atRisk: [{ name: "availability", asked: "99.9%", expected: "99.8996 %" }] }),
+};
+
+describe("the forecast of a cluster", () => {
+  it("opens the brief answer with both numbers, uncut at 80 columns", () => {
+    expect(briefText(result, STYLE).split("\n").slice(3, 7)).toEqual([
+      "Downtime, cluster alone  53 min/year per service (99.990%)",
+      "Expected in production   8.8 h/year (99.89%), 90% range 53 min to 88 h",
+      "  Largest causes         releases 50%, dependencies 25%, zone 15%",
+      "  Environment            typical server room assumed; set with --environment",
+    ]);
+  });
+
+  it("is wrapped on a narrow terminal", () => {
+    const text = briefText(result, { ...STYLE, width: 40 });
+    expect(text.replace(/\s+/g, " ")).toContain(
+      "Expected in production: 8.8 h/year (99.89%), 90% range 53 min to 88 h",
+    );
+    expect(Math.max(...text.split("\n").map(({ length }) => length))).toBeLessThanOrEqual(40);
+  });
+
+  it.each([
+    [0.001 * YEAR, "99.90%"],
+    [0.001001 * YEAR, "99.89%"],
+    [0.0000123 * YEAR, "99.9987%"],
+    [0.5 * YEAR, "50%"],
+    [YEAR, "0%"],
+    [0, "over 99.99999999%"],
+  ])("rounds the availability of %d s a year down to %s", (seconds, text) => {
+    expect(formatAvailability(seconds)).toBe(text);
+  });
+
+  it("marks a target as at risk and keeps its verdict", () => {
+    for (const text of [briefText(atRisk, STYLE), resultText(atRisk, STYLE)])
+      expect(text).toMatch(/met +availability.*\n *AT RISK {2}availability: in production, expect 99\.89%/i);
+    expect(resultReport(atRisk).verdict).toEqual({
+      standing: "open",
+      text: "Every objective is met: availability. At risk in production: availability (expect 99.89%).",
+    });
+  });
+
+  it("replaces the warning about common causes, and leaves room for others", () => {
+    const warnings = ["no-common-cause", "first", "second"].map((code) => ({ code, text: "word ".repeat(20) }));
+    const text = briefText({ ...atRisk, warnings }, STYLE);
+    expect(text.match(/(?<=\[)[\w-]+(?=\])/g)).toEqual(["first", "second"]);
+    expect(text.trimEnd().split("\n").length).toBeLessThanOrEqual(MOST_LINES);
+    expect(briefText({ ...simulated, warnings }, STYLE)).toContain("[no-common-cause]");
+  });
+
+  it("says what the figures and a missed RTO cover when the environment is modeled", () => {
+    const format = (covers: Forecast["covers"]) =>
+      briefText({ ...missed, forecast: createForecast(8.8, { isModeled: true, covers }) }, STYLE);
+    expect(format("all")).toMatch(/cluster alone {2}53 min.*in all figures.*\{covers: cluster\}.*Figures with the/s);
+    expect(format("cluster")).toContain("included in all but the RTO and RPO");
+    expect(format("cluster")).not.toContain("{covers: cluster}");
+  });
+
+  it("has every cause and assumption in the details, the report and its chart", () => {
+    expect(resultText(result, STYLE)).toMatch(/the cluster +10% +53 min\/year.*disruption\.release\.every 9 months/s);
+    const { facts, sections } = resultReport(result);
+    expect(facts[1]).toEqual(["expected in production", "8.8 h/year (99.89%), 90% range 53 min to 88 h"]);
+    expect(sections.forecast).toContainEqual({ chart: "forecast" });
+    expect(JSON.stringify(sections.assumptions)).toContain("disruption.release.every");
+    expect(JSON.stringify(chartsOfResult(result).get("forecast"))).toContain('"text":"50%, 4.4 h","mean":4.4');
+  });
+
+  it("is one row of the CSV, with its range", () => {
+    expect(resultCsv([{ ...result, forecast: createForecast(1) }])).toContain(
+      "forecast.downtimePerYear,3600,360,36000,0.9\n",
+    );
+  });
+});
+
+describe("the forecasts of several designs", () => {
+  it.each([
+    [8.02, "In production the choice hardly matters: each is down about 8 h/year."],
+    [8.8, "In production the choice matters little: b is down 8.8 h/year, 10% more than a (8 h)."],
+    [12, "In production the choice matters: b is down 12 h/year, 50% more than a (8 h)."],
+    [28, "In production the choice matters: b is down 28 h/year, 3.5 times as long as a (8 h)."],
+  ])("are compared in one sentence: %d h against 8 h", (hours, sentence) => {
+    const results = [
+      { ...simulated, architecture: "b", forecast: createForecast(hours) },
+      { ...simulated, architecture: "a", forecast: createForecast(8) },
+    ];
+    expect(describeDifference(rowsOf({ results }))).toBe(sentence);
+  });
+
+  it("stand beside each design of a comparison", () => {
+    const comparison = compare([{ architecture: "single" }, { architecture: "active-active" }], {}, QUICK);
+    const seconds = comparison.results.map(({ forecast }) => forecast!.perService.downtimePerYear.mean);
+    const hours = `${Number((seconds[0]! / HOUR).toPrecision(2))} h`;
+    expect(rows(comparison).map(({ forecast }) => forecast)).toEqual(seconds);
+    for (const format of [briefCompare, compareText]) {
+      const text = format(comparison, STYLE);
+      expect(text).toMatch(new RegExp(`in production.*\\n +single .* min.* ${hours}`));
+      expect(text).toMatch(/In production the choice.*typical datacenter assumed/s);
+    }
+    expect(comparisonReport(comparison).verdict.text).toContain("In production the choice");
+  });
+
+  it("are a column of a sweep, and three of its CSV", () => {
+    const points = [{ ...atRisk, forecast: { ...createForecast(1), atRisk: atRisk.forecast!.atRisk } }, simulated];
+    const sweep = {
+      vary: [{ name: "environment", values: ["0", "1"] }],
+      points: points.map((result, i) => ({ at: { environment: String(i) }, result, why: null })),
+    };
+    expect(sweepText(sweep, STYLE)).toMatch(/in production.*\n.* 1 h .*met, at risk\n.* – /);
+    const [head, ...lines] = sweepCsv(sweep)
+      .trim()
+      .split("\n")
+      .map((line) => line.split(","));
+    const first = head!.indexOf("forecast.downtimePerYear");
+    expect(first).toBeGreaterThan(head!.indexOf("longestInTenYears.high"));
+    expect(lines.map((cells) => cells.slice(first, first + 3).join())).toEqual(["3600,360,36000", ",,"]);
+  });
+});
+
+it("the forecast of a stack opens its answer and its report", () => {
+  const found = stack("stack: {services: {api: {availability: 99.99%}}}\nobjectives: {availability: 99.98%}");
+  for (const format of [briefStack, stackText])
+    expect(format(found, STYLE)).toMatch(/stack alone +53 min\/year.*Expected in production.*AT RISK/s);
+  expect(stackReport(found).facts[0]).toEqual(["downtime, stack alone", "53 min/year (99.990%)"]);
+});
+
+it("the page's choice of environment changes the scenario and its forecast, but not the stage", () => {
+  const scenario = "architecture: active-passive\n";
+  const before = play({ scenario })!;
+  const choose = (text: string, value: string) =>
+    withControl(text, undefined, before.drill, "environment", value).scenario;
+  const inCloud = choose(scenario, "cloud");
+  expect(figuresOf(inCloud, ROUGH).forecast).toMatchObject({ environment: "cloud", isModeled: true });
+  const after = play({ scenario: inCloud })!;
+  const control = after.controls.find(({ name }) => name === "environment")!;
+  expect([control.value, after.drill]).toEqual(["cloud", before.drill]);
+  expect(choose(inCloud, control.options![0]!)).not.toContain("environment");
+});
