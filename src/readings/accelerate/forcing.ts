@@ -146,14 +146,14 @@ export class Forcing implements Chance {
 
   /**
    * Samples a repair time with a heavy tail. The downtime of a second fault grows with the square of that time: the fault is likelier,
-   * and it waits longer. So half of the samples have the density x²·g(x)/E[X²], a quarter are length-biased and a quarter follow g.
+   * and it waits longer. So 75% of the samples have the density x²·g(x)/E[X²], 10% are length-biased and 15% follow g.
    */
   private sampleHeavyTail(law: Lognormal): number {
     const shift = exp(law.sigma * law.sigma);
     const part = this.stream.uniform();
-    const seconds = law.sample(this.stream) * (part < 0.25 ? 1 : part < 0.5 ? shift : shift * shift);
+    const seconds = law.sample(this.stream) * (part < 0.15 ? 1 : part < 0.25 ? shift : shift * shift);
     const relative = seconds / law.mean;
-    this.weigh(1 / (0.25 + 0.25 * relative + (0.5 * relative * relative) / shift));
+    this.weigh(1 / (0.15 + 0.1 * relative + (0.75 * relative * relative) / shift));
     return seconds;
   }
 
