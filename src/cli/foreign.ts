@@ -1,4 +1,5 @@
 import { existsSync } from "node:fs";
+import { mentionsSloFormat } from "../imports/slo/recognize.js";
 import { loadCatalogue } from "../library/catalogue.js";
 import { inputProblem } from "../library/inputProblems.js";
 import { hasTelltaleKey, resemblesScenario } from "../scenario/recognize.js";
@@ -14,6 +15,7 @@ import { readSloFile } from "./sloFiles.js";
 export async function isForeign(file: string): Promise<boolean> {
   const source = readSource(file);
   if (hasTelltaleKey(source.text)) return false;
+  if (mentionsSloFormat(source.text)) return true;
   const { formatOf } = await import("../imports/system.js");
   return formatOf(source) !== undefined || !resemblesScenario(source.text, file, loadCatalogue());
 }

@@ -27,6 +27,8 @@ export async function readSloFile(file: string): Promise<SloFile | undefined> {
   }
 }
 
+const PLANNING: readonly string[] = ["plan", "capacity"];
+
 /** A call whose SLO files have been turned into flags, and what was understood of them. */
 interface Resolved {
   readonly flags: Flags;
@@ -34,8 +36,8 @@ interface Resolved {
 }
 
 /**
- * Replaces the SLO files of a call, given as `--slo FILE` or among its other files, by the flags that say the same. A command that
- * assesses no SLO takes the target as its availability objective, if it has one.
+ * Replaces the SLO files of a call, given as `--slo FILE` or among its other files, by the flags that say the same. The planning
+ * commands take the target as their availability objective.
  * @param known the flags of the command.
  * @throws InputProblems
  */
@@ -68,7 +70,7 @@ export async function resolveSloFiles(given: Flags, known: readonly string[]): P
       "defines SLOs but no cluster; add a scenario, config files or an architecture",
       `hasim run ${quoted(named[0]!)} --arch n+1`,
     );
-  const flag = ["slo", "availability"].find((one) => known.includes(one));
+  const flag = known.includes("slo") ? "slo" : PLANNING.includes(textsOf(given._)[0]!) ? "availability" : undefined;
   if (flag === undefined || given[flag] !== undefined) {
     const why = flag === undefined ? "this command has no use for an SLO" : `--${flag} takes precedence`;
     return { flags, understood: dedicated.map((file) => formatNotes([`${file}: not used, as ${why}.`])) };

@@ -53,6 +53,8 @@ const FEWEST_WINDOWS = 10_000;
 const QUANTILE_WINDOWS = 125;
 /** Starting and reading a replication costs about as much as this many events. */
 const START_EVENTS = 40;
+/** This much is simulated even if the main result has used up the time limit. It takes some milliseconds. */
+const MIN_EVENTS = 30_000;
 const FIRST_CHECK = 32;
 /** A replication keeps figures for each year of each service. */
 const MAX_SERVICE_YEARS = 100_000;
@@ -81,7 +83,7 @@ export function simulateWindows(subject: Subject, limits: WindowLimits, ask: Ask
     long.push(watch.withLongOutage);
     for (let i = 0; i < sums.length; i++) sums[i]! += watch.row[i]!;
     const [work, windows] = [sums[Column.EVENTS]! + START_EVENTS * done, done * watch.windows];
-    if (done >= 2 && isOver(ask)) break;
+    if (done >= 2 && work >= MIN_EVENTS && isOver(ask)) break;
     if (done >= requested && work >= allowed * (windows < FEWEST_WINDOWS ? OVERRUN : 1)) break;
     if (done === check) {
       check = Math.ceil(1.25 * check);
