@@ -153,6 +153,14 @@ async function script(input, packages) {
       name: "no WebAssembly",
       load: { filter: { id: /engine.compiled\.js$/ }, handler: () => 'export const COMPILED = "";' },
     },
+    // The descriptions of keys are for `hasim schema`, which the page does not have. Only the platforms read theirs.
+    {
+      name: "no schema descriptions",
+      transform: {
+        filter: { id: { exclude: [/node_modules/, /dist.platforms/] } },
+        handler: (code) => code.replaceAll(/\.describe\(\s*"(?:[^"\\]|\\.)*"\s*\)/g, '.describe("")'),
+      },
+    },
   ];
   const bundle = await rolldown({ input, platform: "browser", plugins, checks: { pluginTimings: false } });
   const [{ code, moduleIds }] = (await bundle.generate({ format: "iife", minify: true })).output;

@@ -17,6 +17,8 @@ export const twoDigits = (value: number): number => Number(value.toPrecision(2))
 
 /** What one design has more or less of than another. */
 export function difference(before: Figures, now: Figures): string {
+  if (Boolean(before.forecast?.isModeled) !== Boolean(now.forecast?.isModeled))
+    return `the figures now ${now.forecast?.isModeled ? "include" : "leave out"} the environment`;
   const [was, is] = [before.downtimePerYear, now.downtimePerYear];
   const down = was.mean === null || is.mean === null ? 0 : is.mean - was.mean;
   const overlap = was.low <= is.high && is.low <= was.high;

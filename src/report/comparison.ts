@@ -339,7 +339,7 @@ export function comparisonReport(comparison: Comparison): Report {
     },
     facts: rows.map((row) => [
       row.name,
-      availability(row.perService.unavailability),
+      withoutInterval(availability(row.perService.unavailability)),
       duration(downOf(row), "/year"),
       ...listMissingColumns(rows).map(([heading, cell]) => `${cell(row)} ${heading}`),
     ]),

@@ -87,13 +87,11 @@ function BothNumbers({
     <>
       <dl class="forecast">
         <Figure name={`downtime/year, ${subject} alone`} told={formatClusterDowntime(forecast, modeled)} />
-        <Figure
-          name="expected in production"
-          told={`${formatProduction(forecast)} (90% range ${formatRange(forecast)})`}
-        />
+        <Figure name="expected in production" told={formatProduction(forecast)} />
       </dl>
       <p class="causes">
-        Largest causes in a typical {nameEnvironment(forecast)}: {describeLargestCauses(forecast, subject)}.
+        In a typical {nameEnvironment(forecast)}; 90% range {formatRange(forecast)}. Largest causes:{" "}
+        {describeLargestCauses(forecast, subject)}.
       </p>
       <h3>{forecast.isModeled ? "With" : "Without"} the environment</h3>
     </>

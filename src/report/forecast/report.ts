@@ -2,7 +2,7 @@
 import type { Row } from "../../answers/rows.js";
 import { type Part, table } from "../page/report.js";
 import { named, sideBySide } from "../words/sideBySide.js";
-import { describeEnvironments, FORECAST_COLUMNS, LARGEST_CAUSES } from "./designs.js";
+import { describeEnvironments, FORECAST_COLUMNS } from "./designs.js";
 import { formatFiguresHeading } from "./text.js";
 import { explainForecast, type Forecasted, listSummaryRows } from "./words.js";
 
@@ -32,7 +32,7 @@ export function buildDesignsSection(rows: readonly Row[]): Part[] {
   if (environments === undefined) return [];
   return [
     "Downtime of one service per year. The first number tells the designs apart; the second adds what surrounds any cluster.",
-    ...table(sideBySide(rows, named(), ...FORECAST_COLUMNS, LARGEST_CAUSES), true),
+    ...table(sideBySide(rows, named(), ...FORECAST_COLUMNS), true),
     { chart: "forecast" },
     `${environments}. 90% of real services of a design should have a long-run downtime within its range.`,
   ];
