@@ -153,11 +153,11 @@ async function script(input, packages) {
       name: "no WebAssembly",
       load: { filter: { id: /engine.compiled\.js$/ }, handler: () => 'export const COMPILED = "";' },
     },
-    // The descriptions of keys are for `hasim schema`, which the page does not have. Only the platforms read theirs.
+    // The descriptions of keys are for `hasim schema`, which the page does not have.
     {
       name: "no schema descriptions",
       transform: {
-        filter: { id: { exclude: [/node_modules/, /dist.platforms/] } },
+        filter: { id: { exclude: /node_modules/ } },
         handler: (code) => code.replaceAll(/\.describe\(\s*"(?:[^"\\]|\\.)*"\s*\)/g, '.describe("")'),
       },
     },
