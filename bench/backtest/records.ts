@@ -6,7 +6,7 @@ import { parse } from "csv-parse/sync";
 export class DataError extends Error {}
 
 /** First and last day, both included: 2024-01-31. */
-export interface Period {
+interface Period {
   readonly since: string;
   readonly until: string;
 }
@@ -88,7 +88,7 @@ function readTable(
 }
 
 /** Hours a year in which at least one of the outages was open. Overlaps count once, and only time inside the period counts. */
-export function measureDowntime(outages: readonly Row[], period: Period): number {
+function measureDowntime(outages: readonly Row[], period: Period): number {
   const end = Date.parse(period.until) + DAY_MS;
   let counted = Date.parse(period.since);
   let total = 0;

@@ -71,7 +71,7 @@ export type Pair = Pick<Outcome, "center" | "record">;
  * Corrects a point forecast by the errors of `training`: shifts it by their median and gives it a lognormal range with their standard
  * deviation. If every point forecast is the same, the result is the naive constant forecast.
  */
-export function calibrate({ center, record }: Pair, training: readonly Pair[], level: number): Outcome {
+function calibrate({ center, record }: Pair, training: readonly Pair[], level: number): Outcome {
   const errors = training.map((pair) => toLog(pair.record) - toLog(pair.center));
   const average = mean(errors);
   const sigma = Math.sqrt(errors.reduce((sum, error) => sum + (error - average) ** 2, 0) / (errors.length - 1));
