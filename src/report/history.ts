@@ -132,6 +132,9 @@ export function againstText(history: AgainstHistory, style: Style): string {
   return `\n${lines.join("\n")}\n`;
 }
 
+/** A record with less weight than this, about ten days, hardly moves the presets. */
+const MIN_RECORD_WEIGHT = 0.05;
+
 /** Puts the record beside what it and the environment forecast, and offers the lines that update the environment. */
 function formatOutlook(
   { had, forecast, production, updatedEnvironment: update }: AgainstHistory,
@@ -156,6 +159,8 @@ function formatOutlook(
       formatRange(production.downtimePerYear, "90% of services"),
     ]);
   if (!update) return ["", ...columns(rows)];
+  if (update.recordWeight < MIN_RECORD_WEIGHT)
+    return ["", ...columns(rows), "", "The record is too short to update the environment."];
   rows.push(["Updated with your record", roughDuration(update.downtimePerYear)]);
   const offer =
     `Your record (weight ${Math.round(100 * update.recordWeight)}%) puts outages of the ${update.environment} environment at ` +

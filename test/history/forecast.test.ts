@@ -52,6 +52,7 @@ describe("a forecast from a history", () => {
 
   it.each([
     ["equal durations", repeat(30, 10 * MINUTE)],
+    ["blips", repeat(20, 15)],
     ["many outages", repeat(300, MINUTE)],
     ["one long outage among short ones", [MINUTE, MINUTE, 10 * DAY]],
     ["one long outage among hundreds", [...repeat(300, 15), 12 * HOUR]],

@@ -146,7 +146,9 @@ function observed(histories: readonly History[], choices: Choices, wantedHours: 
       }),
       notes: said(
         limits,
-        sampled && lengthOf(period) < lengthOf(whole) && "the period is narrowed to the time that has samples",
+        sampled &&
+          ((choices.since ?? period.from) < period.from || (choices.until ?? period.to) > period.to) &&
+          "the period is narrowed to the time that has samples",
         // Targets are scraped at different moments, so their series start and end slightly apart.
         (unknown > possible / 100 || (unknown > 0 && tracks.some(({ gaps }) => gaps?.length))) &&
           `${formatDuration(unknown)}${tracks.length > 1 ? " in all" : ""} (${Number(((100 * unknown) / possible).toPrecision(2))}% of the time) has no sample: it is unknown, and counts neither as up nor as down`,

@@ -26,6 +26,8 @@ const PRIOR = {
   uptime: 30 * DAY,
   medianDuration: HOUR,
   medianWeight: 2,
+  /** The prior's median is at most this many times the record's, or a record of blips would be forecast far above itself. */
+  maxMedianRatio: 10,
   sigmaWeight: 20,
   /** The prior shortens the mean duration to no less than this share: one long outage among short ones is not explained away. */
   minMeanShare: 0.7,
@@ -87,7 +89,8 @@ function estimateDurations(lengths: readonly number[]): DurationPosterior {
   const variance =
     (2 * count * (logMean - meanLog) + PRIOR.sigmaWeight * TYPICAL_SIGMA * TYPICAL_SIGMA) / degreesOfFreedom;
   const weight = PRIOR.medianWeight + count;
-  const shrunk = (PRIOR.medianWeight * priorMu + count * meanLog) / weight;
+  const center = Math.min(priorMu, meanLog + log(PRIOR.maxMedianRatio));
+  const shrunk = (PRIOR.medianWeight * center + count * meanLog) / weight;
   const floor = logMean + log(PRIOR.minMeanShare) - variance / 2;
   return { mu: Math.max(shrunk, floor), weight, variance, degreesOfFreedom };
 }
