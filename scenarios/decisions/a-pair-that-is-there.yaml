@@ -1,7 +1,7 @@
 # A pair of servers runs analytics that may be away for two days. Was it the wrong thing to buy, and what now?
 #
 # Teaches that what to buy and what to change are two questions. Bought anew, a server and a rebuild script would do and cost less; the
-# pair that is there does what is asked too, so that the least change is none.
+# pair that is there does what is asked too, so the least change is to check its safeguards.
 # Its twin: a-server-that-is-there.yaml.
 title: What should become of the pair that we have?
 needs:

@@ -2,6 +2,7 @@
 #
 # The second copy costs $192 a year, and the standby pays for itself.
 title: Is a standby worth a second copy of 200 GB?
+environment: none # to compare the clusters alone
 architecture: active-passive
 prices: cloud
 repairContract: cloud-replace
@@ -11,9 +12,10 @@ needs:
   downtimeCost: $40k/h
   data: {size: 200GB}
   constraints: {architectures: [active-passive, backup-and-restore], maxNodes: 2}
+  safeguards: {required: true}
 expect:
   - {figure: recommendation.strategy, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-passive}
   - figure: candidates.0.infrastructure
-    value: $7942
-    source: "2 · 0.2 · 960 for two copies of the data, 2 · (1683 + 96) for the instances with their volumes, 40 hours at 100"
+    value: $8178
+    source: "2 · 0.2 · 960 for two copies of the data, 2 · (1683 + 96) for the instances with their volumes, 40 hours at 100, 180 for the witness, 0.2 · 280 for the backup"

@@ -4,6 +4,7 @@
 # server is rebuilt from its backup.
 # Its twin: copy-of-little-data.yaml.
 title: Is a standby worth a second copy of forty terabytes?
+environment: none # to compare the clusters alone
 architecture: active-passive
 prices: cloud
 repairContract: cloud-replace
@@ -13,6 +14,7 @@ needs:
   downtimeCost: $40k/h
   data: {size: 40TB}
   constraints: {architectures: [active-passive, backup-and-restore], maxNodes: 2}
+  safeguards: {required: true}
 expect:
   - {figure: recommendation.strategy, equals: dr}
   - {figure: recommendation.candidate.architecture, equals: backup-and-restore}

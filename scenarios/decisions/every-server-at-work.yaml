@@ -5,11 +5,13 @@
 # year, $2924. That active-active is the dear one holds where its software is paid for on each server at work, or where its data has to be
 # kept in step: see its twins, licensed-where-it-serves.yaml and data-kept-in-step.yaml.
 title: Should both servers of the search work, or one stand by?
+environment: none # to compare the clusters alone
 needs:
   services: [{name: search, kind: stateless}]
   objectives: {availability: 99.99%}
   downtimeCost: $2000/min
   constraints: {repairContracts: [four-hour]}
+  safeguards: {required: true}
 expect:
   - {figure: recommendation.strategy, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-active}

@@ -13,5 +13,5 @@ needs:
 expect:
   - {figure: recommendation.strategy, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-passive}
-  - {figure: recommendation.candidate.settings, equals: semi-synchronous copy}
+  - {figure: recommendation.scenario.replication.mode, equals: semi-sync}
   - {figure: recommendation.because.0.decides, equals: rpo}

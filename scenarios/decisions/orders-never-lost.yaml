@@ -15,5 +15,5 @@ needs:
 expect:
   - {figure: recommendation.strategy, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-passive}
-  - {figure: recommendation.candidate.settings, equals: synchronous copy}
+  - {figure: recommendation.scenario.replication.mode, equals: sync}
   - {figure: recommendation.because.0.decides, equals: rpo}

@@ -1,6 +1,6 @@
 # The twin of payments-of-ten-minutes-lost.yaml with one input changed: the ledger must be back within five minutes.
 #
-# Shipped logs make no restore quicker. A standby on the same storage takes over, and loses nothing besides.
+# Shipped logs make no restore quicker. A standby with a synchronous replica takes over, and loses nothing besides.
 title: What should the ledger run on if it must be back within five minutes?
 needs:
   services: [{name: ledger, kind: stateful}]

@@ -1,6 +1,6 @@
 # The twin of rebuild-script.yaml with one input changed: the report must be back within 60 s.
 #
-# No script restores a backup in a minute, and no crashed server reboots in one. A standby takes over in half of it.
+# No script restores a backup in a minute, and no crashed server reboots in one. A standby takes over in a third of it.
 title: What should the nightly report run on if it must be back in a minute?
 needs:
   services: [{name: nightly report, kind: stateful}]

@@ -2,7 +2,7 @@
 #
 # Teaches that not everything needs a standby. With an RTO of 48 h and downtime that costs $20 an hour, a script that
 # rebuilds the server from last night's backup is enough; a second server would cost many times what it saves. One
-# server without a backup is cheaper still, but has nothing to recover from: the RPO rules it out.
+# server with only a backup is cheaper still, but nobody has a procedure to replace it: the RTO rules it out.
 # Twins, each with one input changed: rebuild-script-in-a-minute.yaml (the RTO) and
 # rebuild-script-with-costly-downtime.yaml (the money alone changes the answer).
 title: What should the nightly report run on?

@@ -1,6 +1,7 @@
 # The twin of two-nodes-only.yaml with one input changed: nothing is said of the network between the two.
 #
-# What is not said cannot be judged: the pair is advised as it is, and the plan warns that nobody decides when they lose sight of each other.
+# Every network can be partitioned, whether or not the scenario describes it. So the pair gets its witness all the same, with a synchronous
+# replica and a backup. Try: --waive fencing, and the plan names the risk of two writers.
 title: What do two servers need if nobody thinks of the network?
 architecture: active-passive
 nodes: 2
@@ -11,4 +12,4 @@ needs:
 expect:
   - {figure: recommendation.strategy, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-passive}
-  - {figure: recommendation.warnings.1.code, equals: pair-partition-not-modelled}
+  - {figure: recommendation.safeguards.included.0.text, equals: a witness}

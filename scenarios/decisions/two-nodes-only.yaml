@@ -1,8 +1,8 @@
 # Two servers in two racks, and no third: who decides when they do not hear each other?
 #
-# Teaches what a witness is for. Alone, both go on and write when the line between them is cut, which no RPO of nothing allows; with
-# fencing alone, a shot that fails waits for a person. A third vote, however small, settles it in seconds.
-# Its twin: two-nodes-and-no-word-of-the-network.yaml.
+# Teaches what a witness is for. Without one, both go on writing when the link between them is cut. With fencing alone, the two race to switch
+# each other off, and every failover waits for that. A third vote, however small, settles it in seconds.
+# Twins: two-nodes-and-no-third-place.yaml and two-nodes-and-no-word-of-the-network.yaml.
 title: What do two servers need so that they never both write?
 architecture: active-passive
 nodes: 2
@@ -15,4 +15,4 @@ expect:
   - {figure: recommendation.strategy, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-passive}
   - {figure: recommendation.candidate.settings, equals: a witness}
-  - {figure: recommendation.because.1.decides, equals: settings}
+  - {figure: recommendation.safeguards.included.0.text, equals: a witness}

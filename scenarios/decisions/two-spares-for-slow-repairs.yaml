@@ -11,7 +11,7 @@ coverage: 100%
 repair: {exponential: 48h}
 crews: 1
 needs:
-  services: [{name: shop service, count: 5}]
+  services: [{name: shop service, kind: stateless, count: 5}]
   objectives: {availability: 99.99%}
   constraints: {architectures: [n+1, n+m]}
 expect:

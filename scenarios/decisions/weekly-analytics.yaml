@@ -11,4 +11,4 @@ needs:
 expect:
   - {figure: recommendation.strategy, equals: dr}
   - {figure: recommendation.candidate.architecture, equals: backup-and-restore}
-  - {figure: recommendation.because.0.decides, equals: rpo}
+  - {figure: recommendation.because.0.decides, equals: rto}

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
-import { solve } from "../../src/index.js";
+import { simulate, solve } from "../../src/index.js";
 import { planReport } from "../../src/planner/planReport.js";
 import { briefPlan, planText } from "../../src/planner/planText.js";
 import { purchasesText } from "../../src/planner/purchase/purchasesText.js";
@@ -83,6 +83,16 @@ describe("safeguards", () => {
   it("put the storage into the failure domain of the nodes", () => {
     const sites = "nodes: 1\nsites: [{name: house, nodes: 1, destroys: true}]";
     expect(listCandidates(question("single", sites)).candidates[0]!.out.storage).toHaveProperty("in", "house");
+  });
+
+  it("leave three nodes the share of failovers that work as their RTO compliance", () => {
+    const { out } = listCandidates(question("active-passive", "objectives: {rto: 10min}")).candidates.find(
+      ({ nodes }) => nodes === 3,
+    )!;
+    const ask = { method: "crude", level: 0.999, precision: 0.001, maxEvents: 60_000, mttfEvents: 100 } as const;
+    const { low, high } = simulate(JSON.stringify(out), {}, ask).rto!.kept;
+    expect(low).toBeGreaterThan(0.95);
+    expect(high).toBeGreaterThan(0.975);
   });
 
   it("are not added to a stateless service", () => {

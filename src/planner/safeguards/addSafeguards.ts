@@ -1,4 +1,5 @@
 import type { Architecture } from "../../architectures/architecture.js";
+import { lags, type WrittenReplication } from "../../cluster/replication/replicationSchema.js";
 import { nodesIn, type WrittenDomain } from "../../cluster/site/sitesSection.js";
 import { doesOneJob, spansSites } from "../../cluster/traits.js";
 import { type Platform, platformNamed } from "../../platforms/registry.js";
@@ -23,6 +24,7 @@ const STEPS: readonly (readonly [Safeguard, (draft: Draft) => Document])[] = [
   ["storage", addStorage],
   ["storage", addPromotion],
   ["fencing", addSingleWriter],
+  ["fencing", removeStall],
   ["backup", addBackup],
 ];
 
@@ -94,6 +96,17 @@ function addPromotion({ asked, architecture, document }: Draft): Document {
   ];
   if (!hasReplica || specified.some((section) => section !== undefined)) return {};
   return { takeover: planPresets(asked).nature("safeguards.promotion") };
+}
+
+/**
+ * Where three or more nodes need a majority, writes wait for any one standby. Losing the last one is an outage for lack of quorum, and
+ * must not count as a stall as well.
+ */
+function removeStall({ asked, architecture, nodes, document }: Draft): Document {
+  const replication = block(document.replication) as Partial<WrittenReplication>;
+  const hasAddedMajority = nodes > 2 && asked.document.quorum === undefined && document.quorum !== undefined;
+  if (!architecture.standbysFollow || !hasAddedMajority || !replication.mode || lags(replication.mode)) return {};
+  return { replication: { ...replication, stall: replication.stall ?? "immediate" } };
 }
 
 /** Writes out the asynchronous replica that a design with two sites has by default, unless `recovery.lag` describes it. */

@@ -1,0 +1,17 @@
+# The twin of two-nodes-only.yaml with one input changed: there is no third place for a vote.
+#
+# Then fencing decides. The active node gets a head start of 30 s, so that the two do not switch each other off.
+title: What do two servers need if there is no place for a witness?
+architecture: active-passive
+nodes: 2
+node: {failures: {hardware: {life: {exponential: 3y}}}}
+network: {racks: [{name: left, nodes: 1}, {name: right, nodes: 1}]}
+needs:
+  objectives: {rto: 5min, rpo: 0s}
+  sites: {third: false}
+  constraints: {architectures: [backup-and-restore, active-passive], repairContracts: [four-hour], maxNodes: 2}
+expect:
+  - {figure: recommendation.strategy, equals: ha}
+  - {figure: recommendation.candidate.architecture, equals: active-passive}
+  - {figure: recommendation.candidate.settings, equals: fencing}
+  - {figure: recommendation.safeguards.included.0.text, equals: fencing}
