@@ -2,7 +2,7 @@
 #
 # Of those that nobody practises 97.5 % work.
 title: What does a pair lack that must take over 95 times of 100?
-node: {failures: {hardware: {life: {exponential: 0.5y}}}}
+node: {failures: {hardware: {life: {exponential: 0.5y}, repair: {exponential: 30min}}}}
 takeoverFailed: waits for a person
 needs:
   services: [{name: dispatch, kind: stateful}]

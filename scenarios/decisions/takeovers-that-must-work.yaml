@@ -4,7 +4,7 @@
 # fail is found before: 1 - 2.5 % · 42 % = 98.95 % work.
 # Its twin: takeovers-that-mostly-work.yaml.
 title: What does a pair lack that must take over 98 times of 100?
-node: {failures: {hardware: {life: {exponential: 0.5y}}}}
+node: {failures: {hardware: {life: {exponential: 0.5y}, repair: {exponential: 30min}}}}
 takeoverFailed: waits for a person
 needs:
   services: [{name: dispatch, kind: stateful}]

@@ -1,6 +1,7 @@
 import { designsFor } from "../../architectures/registry.js";
 import type { QuorumSpec } from "../../cluster/quorum/quorumSpec.js";
 import { doesOneJob, servesEverywhere } from "../../cluster/traits.js";
+import { type Estimate, exactly } from "../../kernel/estimators/estimates.js";
 import { findPartitionRules } from "../../platforms/partitionRules.js";
 import { requiresSafeguard } from "../../scenario/prices/safeguardsSchema.js";
 import type { Scenario } from "../../scenario/scenario.js";
@@ -61,4 +62,13 @@ function explainTiedVotes({ spec: { nodes, quorum }, platform, architecture }: S
   return design.majorityDecides || counts
     ? "two votes survive no failure, and there is no place for a witness"
     : undefined;
+}
+
+/**
+ * Returns how often a design has two writers. If it must not have any, and a simulation saw none, the rate is 0 rather than a confidence
+ * bound that would leave an RPO undecided.
+ */
+export function estimateSplitBrains(scenario: Scenario, seen: Estimate): Estimate {
+  const isPrevented = requiresSafeguard(scenario.needs?.safeguards, "fencing");
+  return isPrevented && !seen.mean ? exactly(0) : seen;
 }
