@@ -24,7 +24,7 @@ export const formatScope = (result: Forecasted): string =>
  * so that it never seems to reach a target that it misses.
  */
 export function formatAvailability(downtimePerYear: number): string {
-  const missing = (100 * downtimePerYear) / YEAR;
+  const missing = Number(((100 * downtimePerYear) / YEAR).toPrecision(9));
   if (missing < 1e-8) return "over 99.99999999%";
   const decimals = Math.max(0, 1 - powerOf(missing));
   const scale = Number(`1e${decimals}`);
