@@ -19,5 +19,10 @@ export function explainEnvironmentLimit({ candidates }: Market, { objectives }: 
     .slice(0, 3)
     .map(({ cause, share }) => `${cause} ${Math.round(100 * share)}%`);
   const [limit, floor] = [allowed, least.unavailability].map((share) => formatDuration(share * YEAR));
-  return `: it allows ${limit} a year, and at best the environment alone takes ${floor} (${causes.join(", ")})`;
+  const widest = least.outages.find(({ cause }) => cause === "region" || cause === "facility");
+  const hint =
+    widest && least.unavailability - widest.unavailability < allowed
+      ? `; a second ${widest.cause} is considered only if an RTO names one (--rto ${widest.disruption.disruption}=15min)`
+      : "";
+  return `: it allows ${limit} a year, and at best the environment alone takes ${floor} (${causes.join(", ")})${hint}`;
 }

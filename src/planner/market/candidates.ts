@@ -28,13 +28,13 @@ import { explainUnsafe, isUnsafe } from "../safeguards/unsafe.js";
 import { arbiters } from "../ways/arbiters.js";
 import { checkpoints } from "../ways/checkpoints.js";
 import { copies } from "../ways/copies.js";
-import { FAR, placements, placesOf } from "../ways/places.js";
+import { FAR, placements, placesOf, spreadOut } from "../ways/places.js";
 import { platforms } from "../ways/platforms.js";
 import { restarts } from "../ways/restarts.js";
 import { AS_IT_IS, both, crossed, type Way } from "../ways/way.js";
 import { barredBy, isAskedFor, leftOut, tornBy } from "./barred.js";
 import { dashed } from "./names.js";
-import { sizesOf, workersOf } from "./sizes.js";
+import { afterALoss, sizesOf, workersOf } from "./sizes.js";
 import { hostsSeveral, sharesOneService } from "./usualServices.js";
 
 /** One thing that could be bought: a design, with a repair contract, as many times as the services take. */
@@ -223,7 +223,8 @@ function waysFor(asked: Asked, architecture: Architecture, nodes: number, least 
       checkpoints(asked, { architecture: architecture.name, nodes, service }),
     );
   }
-  const open = placements(asked, architecture, nodes, least).filter(({ places }) => places >= least);
+  const spread = spreadOut(asked, architecture, nodes, asked.environment ? afterALoss(asked, architecture) : []);
+  const open = [...placements(asked, architecture, nodes, least).filter(({ places }) => places >= least), ...spread];
   const settled = open.flatMap((place) => (copies(asked, architecture, place) ?? []).map((copy) => both(place, copy)));
   const hosted = settled.map((way) => both(hostServices(asked, architecture, nodes), way));
   const ways = crossed(crossed(hosted, arbiters(asked, architecture, nodes)), restarts(asked, architecture));

@@ -47,7 +47,7 @@ export const FAR: readonly DomainKind[] = ["region", "zone", "site"];
 export function placements(asked: Asked, design: Traits, nodes: number, spread = 0): readonly Placement[] {
   const places = placesIn(asked);
   if (places === null) return [{ ...NOWHERE, places: nodes > 1 ? 2 : 1 }];
-  if (places.length === 0) return [NOWHERE, ...spreadOut(asked, design, nodes, spread)];
+  if (places.length === 0) return [NOWHERE];
   const most = design.secondSite ? 2 : MOST_PLACES;
   const least = most === 2 || servesEverywhere(design) ? 2 : 1;
   const allowed = mostSites(asked, design).most;
@@ -76,11 +76,19 @@ export function placements(asked: Asked, design: Traits, nodes: number, spread =
 }
 
 /**
- * Spreads nodes over the zones or racks of the environment: over two, or over three for a quorum and for a size that needs three to outlast
- * the loss of one.
+ * Spreads nodes over the zones or racks of the environment, unless the question has places of its own: over two, or three for a quorum.
+ * @param enough where several nodes must serve, the sizes that outlast the loss of one of so many domains, fewest domains first. A smaller
+ * cluster is not spread, since that would only add ways to fail.
  */
-function spreadOut(asked: Asked, design: Traits, nodes: number, sizedFor: number): Placement[] {
-  const count = Math.min(nodes, design.majorityDecides ? MOST_PLACES : Math.max(2, sizedFor));
+export function spreadOut(
+  asked: Asked,
+  design: Traits,
+  nodes: number,
+  enough: readonly { readonly nodes: number; readonly places?: number }[],
+): Placement[] {
+  const usual = Math.min(nodes, design.majorityDecides ? MOST_PLACES : 2);
+  const count = enough.length === 0 ? usual : (enough.find((size) => size.nodes <= nodes)?.places ?? 0);
+  if (placesOf(asked) > 0) return [];
   return listSpreadKinds(asked, design)
     .filter((kind) => count > 1 && (!FAR.includes(kind) || count <= mostSites(asked, design).most))
     .map((kind) => {

@@ -20,7 +20,7 @@ ${more}
 needs: {${needs}, constraints: {architectures: [${architectures}], maxNodes: 2, settings: false}}`;
 
 describe("on preset failure data", () => {
-  it.each(["cloud", "own-hardware"])("no single machine meets 99.99%% with %s prices", (prices) => {
+  it.each(["cloud", "own-hardware"])("no single machine meets four nines with %s prices", (prices) => {
     const needs = "{objectives: {availability: 99.99%}, constraints: {maxNodes: 1, settings: false}}";
     expect(findAdvice(`prices: ${prices}\nstate: stateless\nneeds: ${needs}`)).toBeNull();
   });
