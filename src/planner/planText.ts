@@ -130,8 +130,8 @@ export function planText(plan: PlanResult, style: Style): string {
   return [
     paint.bold(advice(plan)),
     ...formatSafeguards(plan.recommendation?.safeguards).flatMap((line) => wrapped(line, width, 2)),
-    ...(plan.environment ? wrapped(plan.environment.text, width, 2) : []),
     ...warningsText({ warnings: plan.recommendation?.warnings ?? [] }, paint, width),
+    ...(plan.environment ? wrapped(plan.environment.text, width, 2) : []),
     ...searched(plan),
     ...section("Why", listed(plan.recommendation?.reasons ?? [], width)),
     ...section("Practices and hardware", formatMeasures(plan, paint, width)),

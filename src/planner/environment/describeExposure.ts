@@ -1,7 +1,9 @@
 import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
 import { defaultsFrom } from "../../notation/presets/defaults.js";
 import { YEAR } from "../../notation/units/duration.js";
-import type { EnvironmentName } from "../../scenario/environment/environmentSchema.js";
+import { calibrateOutage } from "../../scenario/environment/calibration.js";
+import { checkChanges, type EnvironmentName, environmentFields } from "../../scenario/environment/environmentSchema.js";
+import { buildTypicalOutage, TYPICAL_KINDS } from "../../scenario/environment/outages.js";
 import { firstPrice } from "../../scenario/prices/growingCost.js";
 import type { Scenario } from "../../scenario/scenario.js";
 import { listModeledOutages } from "../../study/forecast/environmentOutages.js";
@@ -57,14 +59,24 @@ export function describePractices(
   practices: readonly PracticeName[],
 ): PracticeSet | undefined {
   const presets = defaultsFrom(asked.question.catalogue);
-  const keys = {
+  const keys: Document = {
     environment: environment ?? asked.document.environment,
     ...adoptPractices(asked.document, practices, presets),
   };
-  const scenario = scenarioWith(asked, { ...changes, ...keys, state: asked.base.state });
-  if ("problems" in scenario) return undefined;
-  const { modeledOutages } = scenario.environment;
-  const outages = listModeledOutages(scenario).map(
+  const today = { ...changes, ...keys, ...adoptPractices(asked.document, [], presets), state: asked.base.state };
+  const scenario = scenarioWith(asked, today);
+  const team = {
+    changes: environmentFields.changes.parse(keys.changes),
+    practices: environmentFields.practices.parse(keys.practices),
+  };
+  const disruptions = asked.document.disruptions as readonly { readonly kind: string }[] | undefined;
+  if ("problems" in scenario || checkChanges({ ...team, disruptions }).length > 0) return undefined;
+  // Rebuilding these few outages is far quicker than reading the scenario again for each combination.
+  const modeledOutages = scenario.environment.modeledOutages.map((one) => {
+    const kind = TYPICAL_KINDS.find((typical) => typical === one.origin);
+    return kind ? calibrateOutage(buildTypicalOutage(kind, team, presets), scenario.environment.calibration) : one;
+  });
+  const outages = listModeledOutages({ environment: { ...scenario.environment, modeledOutages } }).map(
     ({ cause, rate, unavailability }): Outage => ({
       cause,
       perYear: rate * YEAR,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { plan, simulate } from "../../../src/index.js";
+import { plan, simulate, solve } from "../../../src/index.js";
 import { YEAR } from "../../../src/notation/units/duration.js";
 import { planReport } from "../../../src/planner/planReport.js";
 import type { PlanResult } from "../../../src/planner/planResult.js";
@@ -118,6 +118,15 @@ describe("a run of the scenario that a plan writes", () => {
     const { cost } = expectRunToAgree(advice);
     expect(advice.badYear!.total!.low).toBeLessThan(cost.total95!.high);
     expect(advice.badYear!.total!.high).toBeGreaterThan(cost.total95!.low);
+  });
+
+  it("has its downtime where the environment is calibrated to the team's own record", () => {
+    const advice = findAdvice(
+      askFor("downtimeCost: $50/min", "environment: cloud\ncalibration: {outageRate: 3, outageDuration: 2}", "single"),
+    )!;
+    expect(advice.practices).toContain("canary");
+    const solved = solve(advice.out, {}, { exact: { insight: false } }).perService.downtimePerYear.mean!;
+    expect(advice.downtimePerYear.mean! / solved).toBeCloseTo(1, 2);
   });
 
   it("meets its RTO, which covers the cluster alone", () => {
