@@ -15,7 +15,7 @@ import { formatProbability, formatPromisable, formatTarget, selectDeciding } fro
 import { columns, paintOf, phrase, type Style, wrapped } from "./words/layout.js";
 
 /** Any result that may have an SLO. */
-type Answer = Pick<Result, "slo"> | Comparison | Sweep;
+type Answer = Pick<Result, "slo" | "objectives"> | Comparison | Sweep;
 
 /** What is shown about an SLO, in the terminal and in reports alike. */
 interface Summary {
@@ -51,9 +51,12 @@ export const withSloReport =
     const [report, summary] = [build(answer), summarize(answer)];
     if (!summary) return report;
     const { title, conclusions, rows, notes } = summary;
-    const parts: Part[] = [[`${title}.`, ...conclusions].join(" "), ...table(rows, true), ...notes];
+    const text = [`${title}.`, ...conclusions].join(" ");
+    const parts: Part[] = [text, ...table(rows, true), ...notes];
+    const isOnlyQuestion = "objectives" in answer && answer.objectives.length === 0;
     return {
       ...report,
+      verdict: isOnlyQuestion ? { ...report.verdict, text } : report.verdict,
       sections: { ...report.sections, objectives: [...(report.sections.objectives ?? []), ...parts] },
     };
   };

@@ -28,7 +28,10 @@ export function addSlo(result: Result, question: Question, ask: Ask): Result {
   const modeled = { subject: describeCluster(question), known };
   const slo = assess(scenario, scenario.slo, ask, modeled, () => ({
     subject: describeCluster(placeInProduction(scenario)),
-    known: { unavailability: computeForecastShare(result) },
+    known: {
+      unavailability: computeForecastShare(result),
+      causes: new Map(result.forecast?.causes.map(({ cause, share }) => [cause, share])),
+    },
   }));
   return { ...result, slo };
 }
