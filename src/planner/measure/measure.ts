@@ -15,6 +15,7 @@ import { warningsOf } from "../../study/warnings.js";
 import { findCluster } from "../environment/cluster.js";
 import type { PracticeSet } from "../environment/exposure.js";
 import type { Candidate } from "../market/candidates.js";
+import { estimateSplitBrains } from "../safeguards/unsafe.js";
 import { addEnvironment, drawEnvironmentYears, modelEnvironment } from "./inEnvironment.js";
 import type { Measured } from "./measured.js";
 import { Solver } from "./solver.js";
@@ -90,7 +91,7 @@ export function newGauge(level = LEVEL): Gauge {
       ...describeDowntime(candidate, figures, figures),
       incidents: figures.incidents,
       dataLosses: figures.dataLosses,
-      splits: figures.splitBrain.incidentsPerYear,
+      splits: estimateSplitBrains(candidate.scenario, figures.splitBrain.incidentsPerYear),
       approximated: isExact && approximates(figures.notes),
       warnings: warningsOf(candidate.scenario, candidate.design, figures),
     };
