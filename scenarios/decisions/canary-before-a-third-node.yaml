@@ -1,8 +1,8 @@
-# A web service runs on two rented machines that each fail once a year, and its team deploys every working day. One deploy in twenty takes
-# the service down, and a minute of downtime costs $50.
+# A web service on two rented machines that each fail once a year, with a deploy every working day and downtime at $50 a minute.
 #
-# That is 12 bad releases a year. Each takes 30 minutes to notice and 10 to roll back, 8 hours in all. A canary stops four in five, and so
-# saves $19,200 for $6,000. A machine is out for 2 days a year, so both are for 16 minutes: a third would save $790 for $2,779.
+# One deploy in twenty takes the service down, 12 a year. Each takes 30 minutes to notice and 10 to roll back, 8 hours in all.
+# A canary stops four in five, and so saves $19,200 for $6,000. A machine is out for 2 days a year, so both are for 16 minutes:
+# a third would save $790 for $2,779.
 title: Should the web service get a third node, or canary releases?
 environment: cloud
 changes: {deploys: 20/month, failureRate: 5%, rollback: 10min}

@@ -129,8 +129,8 @@ export function planText(plan: PlanResult, style: Style): string {
     lines.length === 0 ? [] : ["", paint.bold(title), ...lines];
   return [
     paint.bold(advice(plan)),
-    ...formatSafeguards(plan.recommendation?.safeguards).flatMap((line) => wrapped(line, width, 2)),
     ...warningsText({ warnings: plan.recommendation?.warnings ?? [] }, paint, width),
+    ...formatSafeguards(plan.recommendation?.safeguards).flatMap((line) => wrapped(line, width, 2)),
     ...(plan.environment ? wrapped(plan.environment.text, width, 2) : []),
     ...searched(plan),
     ...section("Why", listed(plan.recommendation?.reasons ?? [], width)),

@@ -112,13 +112,13 @@ describe("a growing demand", () => {
     const { text, ...rest } = question("demand: 4000/s, capacityPerNode: 2000/s");
     const found = capacity({ text: text.replace("99.9%", "99%"), ...rest }, { zones: 3 });
     if ("problems" in found) throw new Error(found.problems[0]!.message);
-    // One of three zones is lost every 4 years, 10 at best and 2 at worst, and away for 4 h, 1 h or 12 h.
+    // One of three zones is lost every 10 years, 25 at best and 4 at worst, and away for 3.8 h, 1 h or 12 h.
     const { lossesPerYear, shortPerYear, launches } = found.zoneLoss!;
     expect(launches).toBe(1);
-    expect(lossesPerYear).toEqual({ value: 3 / 4, low: 3 / 10, high: 3 / 2 });
-    expect(shortPerYear.refused.low / 3600).toBeCloseTo(0.3, 9);
-    expect(shortPerYear.refused.value / 3600).toBeCloseTo(3, 9);
-    expect(shortPerYear.refused.high / 3600).toBeCloseTo(18, 9);
+    expect(lossesPerYear).toEqual({ value: 3 / 10, low: 3 / 25, high: 3 / 4 });
+    expect(shortPerYear.refused.low / 3600).toBeCloseTo(0.12, 9);
+    expect(shortPerYear.refused.value / 3600).toBeCloseTo(1.14, 9);
+    expect(shortPerYear.refused.high / 3600).toBeCloseTo(9, 9);
   });
 
   it("has a plan that buys each node when capacity says", () => {

@@ -43,7 +43,8 @@ describe("the advice as a scenario", () => {
     const planned = planOf(text);
     const written = scenarioText(planned)!;
     expect(check(written)).toEqual([]);
-    const solved = solve(written);
+    // A plan solves with exponential distributions of the same means.
+    const solved = solve(written, {}, { exact: { onlyMeans: true } });
     const { unavailability, infrastructure, copies } = chosen(planned);
     expect(solved.perService.unavailability.mean).toBeCloseTo(unavailability.mean!, 15);
     expect(copies * solved.cost.infrastructure).toBeCloseTo(infrastructure, 6);

@@ -72,6 +72,10 @@ const FIELDS: Readonly<Record<string, NeedFlag>> = {
     field: "needs.constraints.newPractices",
     describe: "false: do not recommend canary releases, on-call or other practices",
   },
+  safeguards: {
+    field: "needs.safeguards.required",
+    describe: "true: require fencing, storage and a backup even with --environment none",
+  },
   waive: {
     field: "needs.safeguards.waive",
     describe: "safeguards to go without, at a named risk: fencing,storage,backup",
