@@ -99,6 +99,15 @@ describe("the forecast of a cluster", () => {
     expect(briefText({ ...simulated, warnings }, STYLE)).toContain("[no-common-cause]");
   });
 
+  it("takes the lines about presets before it takes those of warnings", () => {
+    const matters = { what: "coverage", value: "97.5 %", worst: "90 %", factor: 3 };
+    const busy = { ...atRisk, defaultsThatMatter: [matters], objectives: Array(3).fill(missed.objectives[0]) };
+    expect(briefText(busy, STYLE)).toContain("defaults that matter");
+    const text = briefText({ ...busy, warnings: [{ code: "long", text: "word ".repeat(20) }] }, STYLE);
+    expect(text).toMatch(/\[long\].*seed hasim/s);
+    expect(text).not.toContain("defaults that matter");
+  });
+
   it("says what the figures and a missed RTO cover when the environment is modeled", () => {
     const format = (covers: Forecast["covers"]) =>
       briefText({ ...missed, forecast: createForecast(8.8, { isModeled: true, covers }) }, STYLE);

@@ -17,10 +17,8 @@ import { type Draft, draftOf, PLAIN, read } from "./draft.js";
 
 /** What the page tells of the years. Unavailability, downtime and outages are those of one service. */
 export interface Figures
-  extends Pick<
-    Result,
-    "unavailability" | "downtimePerYear" | "outagesPerYear" | "objectives" | "warnings" | "forecast"
-  > {
+  extends Pick<Result, "unavailability" | "downtimePerYear" | "outagesPerYear" | "objectives" | "warnings"> {
+  readonly forecast?: Result["forecast"];
   readonly name: string;
   /** What its scenario says beyond that, field by field: it tells designs of one name apart. */
   readonly fields: readonly string[];

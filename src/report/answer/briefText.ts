@@ -7,7 +7,7 @@ import { duration, sum, yearsSeen } from "../../notation/words/numbers.js";
 import { said } from "../../notation/words/said.js";
 import { formatFiguresHeading, formatRisks, formatSummary, selectWarnings } from "../forecast/text.js";
 import { columns, type Paint, wrapped } from "../words/layout.js";
-import { cut, inBrief } from "../words/tenSeconds.js";
+import { cut, inBrief, linesAt } from "../words/tenSeconds.js";
 import { causeShares, wholePercent } from "./causes.js";
 import { costWithOutages } from "./costText.js";
 import { presetRange, rowsOfAll } from "./figuresText.js";
@@ -32,25 +32,38 @@ const OBJECTIVES = 5;
  * costs, which defaults matter. Warnings have what room is left; the rest is behind --details.
  */
 export const briefText = inBrief<Result>((result, paint, width) => {
-  const { forecast, objectives } = result;
+  const { forecast } = result;
+  const head = understoodText(result, paint, width);
+  const { warnings = [], minWarningLines = 1 } = selectWarnings(result);
   const work = told(workRows(result), width);
-  const summary = formatSummary(result, paint, width);
-  const body = [
-    ...(summary.length > 0 ? [...summary, ""] : []),
-    ...(work.length > 0 ? [...work, ""] : []),
+  const lead = forecast ? formatSummary(result, paint, width) : work;
+  const main = [
+    ...(lead.length > 0 ? [...lead, ""] : []),
     ...verdicts(result, paint, width),
     "",
-    ...formatFiguresHeading(result),
+    ...(forecast ? [...formatFiguresHeading(result), ...work] : []),
     ...told(figureRows(result), width),
     ...told(wordRows(result), width),
-    // The range of a forecast replaces that of the presets if both cover the same, or if verdicts need the line.
-    ...(forecast && (forecast.isModeled || objectives.length > 0) ? [] : uncertain(result, width)),
-    ...mattering(result, width),
-    "",
-    cut(said(madeBy(result), assumedCount(result.assumptions)).join("; "), width),
   ];
-  return { head: understoodText(result, paint, width), ...selectWarnings(result), body };
+  const foot = ["", cut(said(madeBy(result), assumedCount(result.assumptions)).join("; "), width)];
+  const taken = [...head, ...main, ...foot].filter((line) => line !== "").length + 1;
+  const room = linesAt(width) - taken - Math.min(minWarningLines, 2 * warnings.length);
+  return { head, warnings, minWarningLines, body: [...main, ...formatPresetLines(result, room, width), ...foot] };
 }, "durations, single years, every cause, cost, assumption and note");
+
+/** Blank lines between the parts of an answer that has a forecast. */
+const GAPS = 4;
+
+/**
+ * How much the presets leave open, and which matter most. Beside a forecast, whose range says more, these lines get only the `room`
+ * that warnings leave.
+ */
+function formatPresetLines(result: Result, room: number, width: number): string[] {
+  const [range, defaults] = [uncertain(result, width), mattering(result, width)];
+  if (!result.forecast) return [...range, ...defaults];
+  if (!result.forecast.isModeled && range.length + defaults.length + GAPS <= room) return [...range, ...defaults];
+  return defaults.length <= room ? defaults : [];
+}
 
 /** The verdict of each objective; without one for recovery time, the time one could promise. */
 function verdicts(result: Result, paint: Paint, width: number): string[] {

@@ -49,7 +49,7 @@ export function formatClusterDowntime({ clusterDowntimePerYear }: Forecast, mode
 }
 
 /** The first number of a result: "1.5 min/year per service (99.99972%)". */
-export function describeCluster(result: Forecasted, forecast: Forecast): string {
+function describeCluster(result: Forecasted, forecast: Forecast): string {
   const { downtimePerYear } = "perService" in result ? result.perService : result;
   const downtime = formatClusterDowntime(forecast, downtimePerYear, "/year");
   const seconds = forecast.clusterDowntimePerYear;

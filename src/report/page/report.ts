@@ -62,7 +62,7 @@ export const warningTexts = (warnings: Result["warnings"]): string[] => warnings
 
 /** The sections that end a report: what is said of `trust`, then what its rows leave out, note and assume. */
 export const grounds = (
-  rows: readonly (Grounds & Partial<Pick<Result, "forecast">>)[],
+  rows: readonly (Grounds & { readonly forecast?: Result["forecast"] })[],
   ...trust: Part[]
 ): Report["sections"] => ({
   trust: [
