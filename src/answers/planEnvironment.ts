@@ -41,6 +41,9 @@ export const notCoveredSchema = z.object({
   extraCostPerYear: number
     .nullable()
     .describe("What covering it would add to the infrastructure; null if nothing considered covers it."),
+  plusTraffic: z
+    .boolean()
+    .describe("True if replication traffic comes on top, which takes needs.data.writeRate to price."),
   coveredBy: text.nullable().describe("The cheapest design or practice that would cover it."),
   isEstimate: z
     .boolean()

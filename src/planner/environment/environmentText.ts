@@ -26,8 +26,8 @@ export function summarizeNotCovered({ notCovered = [], currency }: PlanResult): 
   if (notCovered.length === 0) return [];
   const possible = notCovered.filter(({ extraCostPerYear }) => extraCostPerYear !== null);
   const impossible = notCovered.filter(({ extraCostPerYear }) => extraCostPerYear === null);
-  const formatCost = ({ label, extraCostPerYear }: NotCovered): string =>
-    `${label} +${sum(extraCostPerYear!, currency)}`;
+  const formatCost = ({ label, extraCostPerYear, plusTraffic }: NotCovered): string =>
+    `${label} +${sum(extraCostPerYear!, currency)}${plusTraffic ? " and traffic" : ""}`;
   const parts = [
     possible.map(formatCost).join(", "),
     impossible.length > 0 ? `nothing considered covers ${impossible.map(({ label }) => label).join(", ")}` : "",

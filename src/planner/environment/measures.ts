@@ -1,5 +1,5 @@
 import type { Measure, Measures } from "../../answers/planEnvironment.js";
-import { architectureNamed } from "../../architectures/registry.js";
+import { ARCHITECTURES, architectureNamed } from "../../architectures/registry.js";
 import { sitesWithNodes } from "../../cluster/site/sitesSpec.js";
 import { formatDuration, YEAR } from "../../notation/units/duration.js";
 import { sum } from "../../notation/words/numbers.js";
@@ -81,7 +81,10 @@ const findSpreadTwin = (considered: readonly Candidate[], cluster: Candidate): C
 
 /** The same cluster with one more node, or two for a quorum; for a single machine, the cheapest pair. */
 function findLarger(asked: Asked, considered: readonly Candidate[], cluster: Candidate): Candidate | undefined {
-  const architecture = architectureNamed(cluster.architecture)!;
+  const architecture =
+    cluster.nodes === 1
+      ? ARCHITECTURES.find(({ standbysFollow }) => standbysFollow)!
+      : architectureNamed(cluster.architecture)!;
   const nodes = cluster.nodes + (architecture.majorityDecides && cluster.nodes % 2 === 1 ? 2 : 1);
   const isNext = (one: Candidate): boolean =>
     one.nodes === nodes &&
@@ -92,7 +95,12 @@ function findLarger(asked: Asked, considered: readonly Candidate[], cluster: Can
   if (known) return known;
   const contracts = contractsFor(asked).filter(({ words }) => words === cluster.repairContract);
   const places = sitesWithNodes(cluster.scenario.spec.sites ?? []).length;
-  const more = purchasesOf(asked, architecture, nodes, contracts, places).filter((one) => typeof one !== "string");
+  // The table says what another node would buy even if the constraints rule it out.
+  const free = {
+    ...asked,
+    needs: { ...asked.needs, constraints: { ...asked.needs.constraints, maxNodes: undefined } },
+  };
+  const more = purchasesOf(free, architecture, nodes, contracts, places).filter((one) => typeof one !== "string");
   return findNearest(more.filter(isNext), cluster);
 }
 

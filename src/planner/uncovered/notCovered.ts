@@ -25,6 +25,7 @@ import { estimateCorruption, estimateDisruption, estimateSiteLoss, type Outcome 
 interface Remedy extends Outcome {
   readonly name: string;
   readonly extraCost: number;
+  readonly plusTraffic?: boolean;
 }
 
 interface Subject {
@@ -69,14 +70,15 @@ const covers = ({ rto, rpo }: Subject, { recoveryTime, dataAge }: Outcome): bool
 
 function describe(subject: Subject, name: string, label: string, remedies: readonly Remedy[]): NotCovered {
   const [best] = remedies.filter((one) => covers(subject, one)).sort((a, b) => a.extraCost - b.extraCost);
-  const common = { class: name, label, isEstimate: true };
+  const common = { class: name, label, isEstimate: true, plusTraffic: best?.plusTraffic ?? false };
   if (!best) {
     const text = `${label}: nothing considered covers it${explainShortfall(subject, remedies)}`;
     return { ...common, extraCostPerYear: null, coveredBy: null, text };
   }
   const extraCostPerYear = Math.max(0, best.extraCost);
+  const traffic = common.plusTraffic ? " apart from replication traffic" : "";
   const cost = `about ${sum(extraCostPerYear, subject.chosen.scenario.prices.currency)}/year more`;
-  const text = `${label}: ${extraCostPerYear < 1 ? "probably no extra cost" : cost}, with ${best.name}`;
+  const text = `${label}: ${extraCostPerYear < 1 ? "probably no extra cost" : cost}${traffic}, with ${best.name}`;
   return { ...common, extraCostPerYear, coveredBy: best.name, text };
 }
 
@@ -133,10 +135,17 @@ function listSiteRemedies(subject: Subject, kind: "zone" | "region"): Remedy[] {
   };
   const cluster = findCluster(chosen);
   const { infrastructure } = cluster.plain ?? cluster;
+  const { state, prices } = chosen.scenario;
+  const plusTraffic = state === "stateful" && "crossRegionTraffic" in prices.items && !asked.needs.data?.writeRate;
   const listRemedies = (architecture: Architecture): Remedy[] =>
     listSpreadDesigns(elsewhere, architecture, chosen)
       .filter((one) => misfits(one, only(terms, "latency")).length === 0)
-      .map((one) => ({ name: nameCluster(one), extraCost: one.infrastructure - infrastructure, ...estimate(one) }));
+      .map((one) => ({
+        name: nameCluster(one),
+        extraCost: one.infrastructure - infrastructure,
+        plusTraffic,
+        ...estimate(one),
+      }));
   // A design that fails over has to go on doing so after the loss of a node, which one with a second site leaves to a person.
   const own = architectureNamed(chosen.architecture)!;
   const alike = own.strategy === "ha" ? listRemedies(own) : [];
