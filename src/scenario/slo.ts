@@ -3,7 +3,7 @@ import { availabilityShare, block, duration, quantity } from "../notation/docume
 import { parseWindow } from "../notation/units/window.js";
 
 /** The window of an SLO that names none, in seconds. Sloth has the same default. */
-export const DEFAULT_WINDOW = 30 * 86_400;
+const DEFAULT_WINDOW = 30 * 86_400;
 
 /** A service level objective to assess. It adds figures to a result and takes no part in any verdict. */
 export interface Slo {
