@@ -34,3 +34,9 @@ settings:
       hours: {value: 60, low: 30, high: 200, grade: assumed, source: "rate limits, load shedding and retry budgets, with a load test each quarter"}
     dependency-fallbacks:
       hours: {value: 80, low: 40, high: 300, grade: assumed, source: "timeouts, circuit breakers, and a cached or reduced response for each dependency, tested twice a year"}
+  # A cloud charges nothing for a further zone or region as such. These are the staff hours a year for each one that a plan adds.
+  places:
+    zone:
+      hours: {value: 10, low: 4, high: 40, grade: assumed, source: "subnets and placement rules, and a test of the zone's loss once a year"}
+    region:
+      hours: {value: 60, low: 20, high: 300, grade: assumed, source: "a second deployment, peering and traffic routing, as for a pilot light"}

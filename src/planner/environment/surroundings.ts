@@ -1,9 +1,11 @@
 import type { WrittenDomain } from "../../cluster/site/sitesSection.js";
-import type { Traits } from "../../cluster/traits.js";
+import { spansSites, type Traits } from "../../cluster/traits.js";
+import { defaultsFrom } from "../../notation/presets/defaults.js";
 import { listSites, placeInEnvironment } from "../../scenario/environment/placement.js";
 import type { Written } from "../../scenario/schema.js";
 import type { Document } from "../document.js";
 import type { Asked } from "../question.js";
+import type { Placement } from "../ways/places.js";
 import { nameEnvironment } from "./assumeEnvironment.js";
 
 /**
@@ -17,6 +19,23 @@ export function describeZonesOfSites(asked: Asked, design: Traits, nodes: number
   const described = (written.disruptions ?? []).map(({ kind }) => kind);
   const { sites } = placeInEnvironment(name, listSites(written, design, nodes, name), described);
   return sites ? { sites: sites.map(makeWritable) } : {};
+}
+
+/**
+ * Charges staff hours for each further zone or region of a cloud that the plan itself adds. Elsewhere the price list has a line or a rack
+ * for it, and a design with two sites has hours of its own.
+ */
+export function addUpkeep(asked: Asked, design: Traits, placement: Placement): Placement {
+  const [first, ...further] = (placement.changes.sites ?? []) as readonly WrittenDomain[];
+  const isCloud = placement.isSpread || nameEnvironment(asked, asked.base.prices.name) === "cloud";
+  const isPriced = first?.kind === "zone" || first?.kind === "region";
+  if (!isCloud || !isPriced || further.length === 0 || asked.document.sites || spansSites(design)) return placement;
+  const hours = defaultsFrom(asked.question.catalogue).count(
+    `hours a year for a further ${first.kind}`,
+    `settings.places.${first.kind}.hours`,
+  );
+  const staffHours = Number(asked.document.staffHours ?? 0) + further.length * hours;
+  return { ...placement, changes: { ...placement.changes, staffHours } };
 }
 
 /** The environment names its domains with a slash, which a scenario may not. */

@@ -17,7 +17,7 @@ import { findSpreadKind } from "../environment/assumeEnvironment.js";
 import { describeExposure } from "../environment/describeExposure.js";
 import type { Exposure } from "../environment/exposure.js";
 import type { PracticeName } from "../environment/practices.js";
-import { describeZonesOfSites } from "../environment/surroundings.js";
+import { addUpkeep, describeZonesOfSites } from "../environment/surroundings.js";
 import { underLoadOf } from "../measure/underLoad.js";
 import type { CandidateName, UnderLoad } from "../planResult.js";
 import { type Asked, scenarioWith } from "../question.js";
@@ -224,7 +224,10 @@ function waysFor(asked: Asked, architecture: Architecture, nodes: number, least 
     );
   }
   const spread = spreadOut(asked, architecture, nodes, asked.environment ? afterALoss(asked, architecture) : []);
-  const open = [...placements(asked, architecture, nodes, least).filter(({ places }) => places >= least), ...spread];
+  const open = [
+    ...placements(asked, architecture, nodes, least).filter(({ places }) => places >= least),
+    ...spread,
+  ].map((place) => addUpkeep(asked, architecture, place));
   const settled = open.flatMap((place) => (copies(asked, architecture, place) ?? []).map((copy) => both(place, copy)));
   const hosted = settled.map((way) => both(hostServices(asked, architecture, nodes), way));
   const ways = crossed(crossed(hosted, arbiters(asked, architecture, nodes)), restarts(asked, architecture));

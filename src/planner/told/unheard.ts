@@ -14,6 +14,8 @@ const IN_VAIN = ": changes nothing, as ";
 
 const IN_ONE_PLACE = "no design was looked at that stands in several places (needs.sites.max)";
 
+const NO_ENVIRONMENT = "the plan counts no environment (--environment)";
+
 const isInSeveralPlaces = ({ spec }: Candidate["scenario"]): boolean => sitesWithNodes(spec.sites ?? []).length > 1;
 
 /**
@@ -22,7 +24,7 @@ const isInSeveralPlaces = ({ spec }: Candidate["scenario"]): boolean => sitesWit
  * @param losesData whether any of them does, for a price.
  */
 export function unheard(
-  { written, document, needs, base }: Asked,
+  { written, document, needs, base, environment }: Asked,
   candidates: readonly Candidate[],
   losesData: boolean,
 ): string[] {
@@ -99,6 +101,9 @@ export function unheard(
       objectives.compliance !== undefined && (rto ?? rpo ?? written.batch ?? written.stream) === undefined,
       "no time is asked that has to be kept (--rto, --rpo)",
     ],
+    ["practices", written.practices !== undefined && !environment, NO_ENVIRONMENT],
+    ["calibration", written.calibration !== undefined && !environment, NO_ENVIRONMENT],
+    ["slo", written.slo !== undefined, "it is a question for hasim run; a plan designs for --availability"],
     ["drill", written.drill !== undefined, "it is a question for hasim drill"],
     ["experiment", written.experiment !== undefined, "it is a question for hasim drill"],
   ];

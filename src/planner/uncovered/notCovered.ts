@@ -123,14 +123,9 @@ function listSiteRemedies(subject: Subject, kind: "zone" | "region"): Remedy[] {
   const inPlace = listBackupRemedies(subject, { sites: [site] }, estimate);
   if (inPlace.some((one) => covers(subject, one))) return inPlace;
   const byClass = (seconds: number) => (Number.isFinite(seconds) ? { [kind]: seconds } : undefined);
-  const { environment: _, ...question } = asked;
   const elsewhere: Asked = {
-    ...question,
-    document: {
-      ...asked.document,
-      sites: undefined,
-      ...(asked.environment && { environment: undefined, changes: undefined }),
-    },
+    ...asked,
+    document: { ...asked.document, sites: undefined },
     base: { ...asked.base, objectives: { ...asked.base.objectives, rto: byClass(rto), rpo: byClass(rpo) } },
   };
   const cluster = findCluster(chosen);

@@ -1,6 +1,7 @@
 // @module-tag deep
 import { expect, it } from "vitest";
 import { parse } from "yaml";
+import { assumeEnvironment } from "../../../src/planner/environment/assumeEnvironment.js";
 import { candidatesFor } from "../../../src/planner/market/candidates.js";
 import { judge, priceOf } from "../../../src/planner/measure/judge.js";
 import { newGauge } from "../../../src/planner/measure/measure.js";
@@ -11,6 +12,7 @@ import { hasim } from "../../cli/hasim.js";
 import { catalogue } from "../../scenario/catalogue.js";
 
 const QUESTION = `
+environment: none
 node: {failures: {hardware: {life: {exponential: 10y}}}}
 repair: {exponential: 8h}
 needs:
@@ -65,6 +67,11 @@ stream: {caughtUp: 1s}
 batch: {every: 1d, takes: 23h, deadline: 23.1h}
 requests: {takes: 10s}
 pattern: {growth: 90%}
+environment: server-room
+changes: {deploys: 9/day, failureRate: 50%}
+practices: [on-call]
+calibration: {outageRate: 100}
+slo: {target: 99.99999%}
 horizon: 90y
 objectives: {availability: 99.99999%}
 objectives.compliance: 99.999%
@@ -89,6 +96,7 @@ needs.data.size: 900TB
 needs.data.restoreRate: 1MB/s
 needs.data.writeRate: 9GB/s
 needs.backup: {every: 90d}
+needs.safeguards: {required: true}
 needs.sites.max: 2
 needs.sites.writeWithin: 1ms
 needs.sites.third: true
@@ -104,13 +112,9 @@ const withKey = (document, [key, ...inner]: string[], value) =>
 
 /** All that a plan chooses by, and the keys that it says change nothing; or why the question is refused. */
 function marketOf(document: unknown) {
-  const asked = readQuestion({
-    text: JSON.stringify(document),
-    fileName: "x.yaml",
-    catalogue,
-    overrides: { environment: "none" },
-  });
-  if ("problems" in asked) return asked;
+  const read = readQuestion({ text: JSON.stringify(document), fileName: "x.yaml", catalogue });
+  if ("problems" in read) return read;
+  const asked = assumeEnvironment(read);
   const [{ candidates }, terms, gauge] = [candidatesFor(asked), termsOf(asked), newGauge()];
   const figures = candidates.map((one) => {
     const { measured, feasible } = judge(gauge, one, terms, "short");
