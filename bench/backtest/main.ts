@@ -121,7 +121,7 @@ function reportForecasts(title: string, records: readonly ServiceRecord[], train
   const forecasters = {
     "hasim, sketched designs": outcomes,
     "hasim, default design": records.map(({ record }) => ({ ...forecastDesign(DEFAULT_DESIGN), record })),
-    "hasim, refitted on other services": calibrateOnOthers(outcomes, training.map(toOutcome), FORECAST_LEVEL),
+    "hasim, refitted": calibrateOnOthers(outcomes, training.map(toOutcome), FORECAST_LEVEL),
     "naive constant": calibrateOnOthers(records.map(toConstant), training.map(toConstant), FORECAST_LEVEL),
   };
   printScores(FORECAST_LEVEL, forecasters, records);
