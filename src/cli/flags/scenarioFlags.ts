@@ -49,6 +49,10 @@ const FIELDS: Readonly<Record<string, ScenarioFlag>> = {
     describe: "adds the outages of a typical cloud, datacenter or server-room to the model; none: no forecast",
   },
   ...ofObjectives,
+  covers: {
+    field: "objectives.covers",
+    describe: "cluster: the RTO and RPO leave out the outages of the environment; default: all",
+  },
   compliance: {
     field: "objectives.compliance",
     describe: "share of disruptions after which a time is kept: 90%, or of years: years=90%",
