@@ -1,5 +1,4 @@
 import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
-import { defaultsFrom } from "../../notation/presets/defaults.js";
 import { YEAR } from "../../notation/units/duration.js";
 import { calibrateOutage } from "../../scenario/environment/calibration.js";
 import { checkChanges, type EnvironmentName, environmentFields } from "../../scenario/environment/environmentSchema.js";
@@ -9,6 +8,7 @@ import type { Scenario } from "../../scenario/scenario.js";
 import { listModeledOutages } from "../../study/forecast/environmentOutages.js";
 import type { Document } from "../document.js";
 import { type Asked, scenarioWith } from "../question.js";
+import { planPresets } from "../settings/planPresets.js";
 import { nameEnvironment } from "./assumeEnvironment.js";
 import { type Exposure, type PracticeSet, sumHours } from "./exposure.js";
 import { type Outage, priceLongOutages } from "./outageCosts.js";
@@ -58,7 +58,7 @@ export function describePractices(
   environment: EnvironmentName | undefined,
   practices: readonly PracticeName[],
 ): PracticeSet | undefined {
-  const presets = defaultsFrom(asked.question.catalogue);
+  const presets = planPresets(asked);
   const keys: Document = {
     environment: environment ?? asked.document.environment,
     ...adoptPractices(asked.document, practices, presets),

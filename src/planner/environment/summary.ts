@@ -1,11 +1,11 @@
 import type { EnvironmentSummary } from "../../answers/planEnvironment.js";
 import type { Assumption } from "../../notation/presets/assumption.js";
-import { defaultsFrom } from "../../notation/presets/defaults.js";
 import { formatDuration, YEAR } from "../../notation/units/duration.js";
 import type { EnvironmentName } from "../../scenario/environment/environmentSchema.js";
 import { block, type Document } from "../document.js";
 import type { Candidate } from "../market/candidates.js";
 import { type Asked, scenarioWith } from "../question.js";
+import { planPresets } from "../settings/planPresets.js";
 import { findTypical } from "./assumeEnvironment.js";
 import { listCauses } from "./causes.js";
 import { describePractices } from "./describeExposure.js";
@@ -78,7 +78,7 @@ export function listEnvironmentAssumptions(asked: Asked, candidate: Candidate): 
   const { exposure, changes, scenario } = candidate;
   if (!exposure) return [];
   const { practices, keys } = exposure.adopted;
-  const presets = defaultsFrom(asked.question.catalogue);
+  const presets = planPresets(asked);
   adoptPractices(asked.document, practices, presets);
   for (const practice of practices) countPracticeHours(practice, presets);
   const modeled = scenarioWith(asked, { ...changes, ...keys, state: scenario.state });

@@ -1,10 +1,10 @@
 import type { WrittenDomain } from "../../cluster/site/sitesSection.js";
 import { spansSites, type Traits } from "../../cluster/traits.js";
-import { defaultsFrom } from "../../notation/presets/defaults.js";
 import { listSites, placeInEnvironment } from "../../scenario/environment/placement.js";
 import type { Written } from "../../scenario/schema.js";
 import type { Document } from "../document.js";
 import type { Asked } from "../question.js";
+import { planPresets } from "../settings/planPresets.js";
 import type { Placement } from "../ways/places.js";
 import { nameEnvironment } from "./assumeEnvironment.js";
 
@@ -30,7 +30,7 @@ export function addUpkeep(asked: Asked, design: Traits, placement: Placement): P
   const isCloud = placement.isSpread || nameEnvironment(asked, asked.base.prices.name) === "cloud";
   const isPriced = first?.kind === "zone" || first?.kind === "region";
   if (!isCloud || !isPriced || further.length === 0 || asked.document.sites || spansSites(design)) return placement;
-  const hours = defaultsFrom(asked.question.catalogue).count(
+  const hours = planPresets(asked).count(
     `hours a year for a further ${first.kind}`,
     `settings.places.${first.kind}.hours`,
   );

@@ -7,7 +7,7 @@ import { requiresSafeguard, type Safeguard } from "../../scenario/prices/safegua
 import { block, type Document } from "../document.js";
 import { restoreSeconds } from "../implied.js";
 import type { Asked } from "../question.js";
-import { planPresets } from "../settings/setting.js";
+import { planPresets } from "../settings/planPresets.js";
 import type { Draft } from "./draft.js";
 import { findRequiredSafeguards } from "./policy.js";
 import { addSingleWriter } from "./singleWriter.js";

@@ -4,7 +4,7 @@ import { findPartitionRules, type PartitionRules } from "../../platforms/partiti
 import type { Platform } from "../../platforms/registry.js";
 import { settingsOf } from "../../platforms/settings/defaults.js";
 import { block, type Document } from "../document.js";
-import { planPresets } from "../settings/setting.js";
+import { planPresets } from "../settings/planPresets.js";
 import { FAR } from "../ways/places.js";
 import type { Draft } from "./draft.js";
 

@@ -5,7 +5,8 @@ import { timesIn } from "../../objectives/byClass.js";
 import { restoredFrom } from "../../objectives/loss/losses.js";
 import { block, type Document } from "../document.js";
 import type { Candidate } from "../market/candidates.js";
-import { planPresets, type Settable, type Setting } from "./setting.js";
+import { planPresets } from "./planPresets.js";
+import type { Settable, Setting } from "./setting.js";
 
 const MINUTE = 60;
 const HOUR = 60 * MINUTE;

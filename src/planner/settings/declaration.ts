@@ -2,7 +2,8 @@ import { lawOf } from "../../notation/laws/law.js";
 import { formatDuration } from "../../notation/units/duration.js";
 import { timesIn } from "../../objectives/byClass.js";
 import { block } from "../document.js";
-import { planPresets, type Setting, withHours } from "./setting.js";
+import { planPresets } from "./planPresets.js";
+import { type Setting, withHours } from "./setting.js";
 
 /** Who is on call decides by a written rule, and asks nobody: that a site is lost, or that a server is rebuilt. */
 export const declaration: Setting = {

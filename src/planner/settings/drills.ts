@@ -1,7 +1,8 @@
 import { architectureNamed } from "../../architectures/registry.js";
 import { YEAR } from "../../notation/units/duration.js";
 import { block, type Document } from "../document.js";
-import { planPresets, type Settable, type Setting, withHours } from "./setting.js";
+import { planPresets } from "./planPresets.js";
+import { type Settable, type Setting, withHours } from "./setting.js";
 
 /** A takeover is tried on purpose: what would have made one fail is found before it is needed, as far as a drill finds it. */
 export const drills: Setting = {

@@ -1,4 +1,3 @@
-import { type Defaults, defaultsFrom } from "../../notation/presets/defaults.js";
 import type { Document } from "../document.js";
 import type { Candidate } from "../market/candidates.js";
 import type { Terms } from "../measure/judge.js";
@@ -25,9 +24,6 @@ export interface Setting {
   /** How it would be set; undefined where it means nothing, or is so already. */
   on(to: Settable): Way | undefined;
 }
-
-/** What a plan sets, by the presets of the question. */
-export const planPresets = ({ question }: Asked): Defaults => defaultsFrom(question.catalogue);
 
 /** Hours a year that people spend on a setting, on top of those that others take. */
 export const withHours = ({ staffHours = 0 }: Document, more: number): Document => ({
