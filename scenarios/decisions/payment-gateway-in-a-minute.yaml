@@ -5,7 +5,7 @@ title: What should a payment gateway run on that may be away for two minutes?
 needs:
   services: [{name: payment gateway, kind: stateful}]
   objectives: {rto: 2min, rpo: 0s}
-  constraints: {architectures: [backup-and-restore, active-passive, active-active], platforms: [patroni, galera], repairContracts: [four-hour]}
+  constraints: {architectures: [backup-and-restore, active-passive, active-active], platforms: [sql-server, galera], repairContracts: [four-hour]}
 expect:
   - {figure: recommendation.strategy, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-passive}

@@ -7,7 +7,7 @@ title: What should a payment gateway run on that must be back in ten seconds?
 needs:
   services: [{name: payment gateway, kind: stateful}]
   objectives: {rto: 10s, rpo: 0s}
-  constraints: {architectures: [backup-and-restore, active-passive, active-active], platforms: [patroni, galera], repairContracts: [four-hour]}
+  constraints: {architectures: [backup-and-restore, active-passive, active-active], platforms: [sql-server, galera], repairContracts: [four-hour]}
 expect:
   - {figure: recommendation.strategy, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-active}
