@@ -189,7 +189,10 @@ it("the page's choice of environment changes the scenario and its forecast, but 
   const choose = (text: string, value: string) =>
     withControl(text, undefined, before.drill, "environment", value).scenario;
   const inCloud = choose(scenario, "cloud");
-  expect(figuresOf(inCloud, ROUGH).forecast).toMatchObject({ environment: "cloud", isModeled: true });
+  expect(figuresOf(inCloud, ROUGH).forecast).toMatchObject({
+    context: expect.stringContaining("typical cloud"),
+    isModeled: true,
+  });
   const after = play({ scenario: inCloud })!;
   const control = after.controls.find(({ name }) => name === "environment")!;
   expect([control.value, after.drill]).toEqual(["cloud", before.drill]);

@@ -6,7 +6,18 @@ import { varied } from "../../library/varied.js";
 import { printableAnswer } from "../../notation/document/printable.js";
 import { YEAR } from "../../notation/units/duration.js";
 import { briefText } from "../../report/answer/briefText.js";
-import { listWarnings } from "../../report/forecast/words.js";
+import {
+  describeLargestCauses,
+  describeRisk,
+  type Forecasted,
+  formatClusterDowntime,
+  formatProduction,
+  formatRange,
+  listRisks,
+  listWarnings,
+  nameEnvironment,
+  nameSubject,
+} from "../../report/forecast/words.js";
 import { briefStack } from "../../report/stack.js";
 import type { Scenario } from "../../scenario/scenario.js";
 import { answer } from "../../study/answer.js";
@@ -18,7 +29,7 @@ import { type Draft, draftOf, PLAIN, read } from "./draft.js";
 /** What the page tells of the years. Unavailability, downtime and outages are those of one service. */
 export interface Figures
   extends Pick<Result, "unavailability" | "downtimePerYear" | "outagesPerYear" | "objectives" | "warnings"> {
-  readonly forecast?: Result["forecast"];
+  readonly forecast: ShownForecast | undefined;
   readonly name: string;
   /** What its scenario says beyond that, field by field: it tells designs of one name apart. */
   readonly fields: readonly string[];
@@ -28,6 +39,33 @@ export interface Figures
   readonly falseFailovers: number;
   /** What `hasim run` prints, in words and with --json; rough figures have none. */
   readonly printed?: { readonly text: string; readonly json: string };
+}
+
+/** A production forecast in the words of the command line. Downtimes are per year and service. */
+export interface ShownForecast {
+  readonly isModeled: boolean;
+  /** "cluster" or "stack", and its downtime without the environment. */
+  readonly subject: string;
+  readonly alone: string;
+  readonly inProduction: string;
+  /** The environment, the range and the largest causes. */
+  readonly context: string;
+  readonly risks: readonly string[];
+}
+
+function showForecast(result: Forecasted, modeled: Result["downtimePerYear"]): ShownForecast | undefined {
+  const { forecast } = result;
+  const subject = nameSubject(result);
+  return (
+    forecast && {
+      isModeled: forecast.isModeled,
+      subject,
+      alone: formatClusterDowntime(forecast, modeled),
+      inProduction: formatProduction(forecast),
+      context: `In a typical ${nameEnvironment(forecast)}; 90% range ${formatRange(forecast)}. Largest causes: ${describeLargestCauses(forecast, subject)}.`,
+      risks: listRisks(forecast).map(describeRisk),
+    }
+  );
 }
 
 export const ROUGH: Partial<Ask> = { method: "crude", maxEvents: 20_000, mttfEvents: 1000 };
@@ -43,6 +81,7 @@ export function figuresOf(text: string, limit?: Partial<Ask>): Figures {
     const figures = {
       ...result,
       warnings: listWarnings(result),
+      forecast: showForecast(result, result.downtimePerYear),
       name: result.understood,
       fields,
       services: 1,
@@ -56,7 +95,7 @@ export function figuresOf(text: string, limit?: Partial<Ask>): Figures {
   }
   const question = questionIn(asked);
   const found = answer(question.scenario, question.design, ask);
-  const { architecture, understood, perService, cost, objectives, forecast } = found;
+  const { architecture, understood, perService, cost, objectives } = found;
   const name = `${architecture}: ${understood}`;
   const figures = {
     ...perService,
@@ -65,7 +104,7 @@ export function figuresOf(text: string, limit?: Partial<Ask>): Figures {
     cost,
     objectives,
     warnings: listWarnings(found),
-    forecast,
+    forecast: showForecast(found, perService.downtimePerYear),
     falseFailovers: falseFailoversOf(question.scenario),
   };
   if (limit) return figures;

@@ -1,17 +1,7 @@
 import { useRef } from "preact/hooks";
-import type { Forecast } from "../../answers/forecast.js";
 import { availability, duration, money, rate, sum } from "../../notation/words/numbers.js";
 import { counted } from "../../notation/words/said.js";
-import {
-  describeLargestCauses,
-  describeRisk,
-  formatClusterDowntime,
-  formatProduction,
-  formatRange,
-  listRisks,
-  nameEnvironment,
-} from "../../report/forecast/words.js";
-import type { Figures } from "../engine/figures.js";
+import type { Figures, ShownForecast } from "../engine/figures.js";
 import type { Play } from "../engine/play.js";
 import { before } from "../state/player.js";
 import { figures, refusals, wanted } from "../state/years.js";
@@ -38,13 +28,7 @@ export function Answer({ play }: { play: Play }) {
         Over the years{whose} {!found?.printed && !refusal && <small>{found ? "rough, refining…" : "working…"}</small>}
       </h2>
       {refusal && <p class="complaint">{refusal}</p>}
-      {last.current?.forecast && (
-        <BothNumbers
-          forecast={last.current.forecast}
-          modeled={last.current.downtimePerYear}
-          subject={play.services.length > 0 ? "stack" : "cluster"}
-        />
-      )}
+      {last.current?.forecast && <BothNumbers {...last.current.forecast} />}
       {last.current && <Headlines {...last.current} />}
       <p class="change" role="status" aria-busy={wanted.value !== undefined}>
         {found && changeTold(play, found)}
@@ -56,9 +40,9 @@ export function Answer({ play }: { play: Play }) {
               <b class={VERDICTS[verdict]}>{verdict}</b> {name}: asked {asked}, got {got}
             </p>
           ))}
-          {listRisks(found.forecast).map((risk) => (
-            <p key={risk.name} class="verdict">
-              <b class="doubt">at risk</b> {describeRisk(risk)}
+          {found.forecast?.risks.map((risk) => (
+            <p key={risk} class="verdict">
+              <b class="doubt">at risk</b> {risk}
             </p>
           ))}
           <details>
@@ -74,26 +58,15 @@ export function Answer({ play }: { play: Play }) {
 }
 
 /** The downtime of the cluster alone beside what to expect in production, and a heading for the figures that follow. */
-function BothNumbers({
-  forecast,
-  modeled,
-  subject,
-}: {
-  forecast: Forecast;
-  modeled: Figures["downtimePerYear"];
-  subject: string;
-}) {
+function BothNumbers({ isModeled, subject, alone, inProduction, context }: ShownForecast) {
   return (
     <>
-      <dl class="forecast">
-        <Figure name={`downtime/year, ${subject} alone`} told={formatClusterDowntime(forecast, modeled)} />
-        <Figure name="expected in production" told={formatProduction(forecast)} />
+      <dl>
+        <Figure name={`downtime/year, ${subject} alone`} told={alone} />
+        <Figure name="expected in production" told={inProduction} />
       </dl>
-      <p class="causes">
-        In a typical {nameEnvironment(forecast)}; 90% range {formatRange(forecast)}. Largest causes:{" "}
-        {describeLargestCauses(forecast, subject)}.
-      </p>
-      <h3>{forecast.isModeled ? "With" : "Without"} the environment</h3>
+      <p class="causes">{context}</p>
+      <h3>{isModeled ? "With" : "Without"} the environment</h3>
     </>
   );
 }

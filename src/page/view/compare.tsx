@@ -1,5 +1,4 @@
 import { duration, sum } from "../../notation/words/numbers.js";
-import { CLUSTER_ALONE, formatClusterDowntime, formatProduction, IN_PRODUCTION } from "../../report/forecast/words.js";
 import type { Figures } from "../engine/figures.js";
 import type { Play } from "../engine/play.js";
 import { show } from "../state/changes.js";
@@ -84,8 +83,8 @@ function Chart({ all, current }: { all: readonly string[]; current: string }) {
                 {found?.forecast && (
                   <small class="other">
                     {found.forecast.isModeled
-                      ? `${CLUSTER_ALONE}: ${formatClusterDowntime(found.forecast, found.downtimePerYear)}`
-                      : `${IN_PRODUCTION}: ${formatProduction(found.forecast)}`}
+                      ? `${found.forecast.subject} alone: ${found.forecast.alone}`
+                      : `in production: ${found.forecast.inProduction}`}
                   </small>
                 )}
               </td>

@@ -4,13 +4,11 @@ import type { Result } from "../../answers/result.js";
 import { ofAny, type Row } from "../../answers/rows.js";
 import type { Column } from "../words/sideBySide.js";
 import {
-  CLUSTER_ALONE,
   describeEnvironment,
   describeLargestCauses,
   formatClusterDowntime,
   formatProduction,
   formatRange,
-  IN_PRODUCTION,
 } from "./words.js";
 
 /** A column of something that only results with a forecast have. */
@@ -19,10 +17,10 @@ const createColumn = (heading: string, format: (forecast: Forecast, result: Resu
   (result) => (result.forecast ? format(result.forecast, result) : "–"),
 ];
 
-const CLUSTER = createColumn(CLUSTER_ALONE, (forecast, { perService }) =>
+const CLUSTER = createColumn("cluster alone", (forecast, { perService }) =>
   formatClusterDowntime(forecast, perService.downtimePerYear),
 );
-const PRODUCTION = createColumn(IN_PRODUCTION, formatProduction);
+const PRODUCTION = createColumn("in production", formatProduction);
 
 /** The columns that a table with the modeled downtime needs to show both numbers for each result. */
 export const listMissingColumns = (results: readonly Result[]): Column<Result>[] => [

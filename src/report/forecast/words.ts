@@ -9,9 +9,6 @@ import { phrase } from "../words/layout.js";
 /** A result that can have a production forecast. */
 export type Forecasted = Result | StackResult;
 
-export const IN_PRODUCTION = "in production";
-export const CLUSTER_ALONE = "cluster alone";
-
 /** What the first of the two numbers is about. */
 export const nameSubject = (result: Forecasted): string => ("services" in result ? "stack" : "cluster");
 
