@@ -26,7 +26,7 @@ export interface Control {
 
 const NONE = "none";
 /** The choice of no `environment:` key, with which a typical one counts only in the forecast. */
-const TYPICAL = "typical (forecast only)";
+const TYPICAL = "forecast only";
 const WITNESS = "with a witness";
 /** Of a stack these are said once, beside its services. */
 const OF_THE_WHOLE = ["seed", "downtimeCost", "environment"];
