@@ -15,7 +15,8 @@ const RESULT = { version: "1.1", since: "0.2.0", brings: "longestByItself, choic
 const RESULT_1_2 = {
   version: "1.2",
   since: "0.3.0",
-  brings: "rto.fewObservations, rpo.fewObservations, downAtPeakPrice, history.timeZone, history.serviceHours",
+  brings:
+    "forecast, slo, rto.fewObservations, rpo.fewObservations, downAtPeakPrice, history.timeZone, history.serviceHours, history.unknown, history.forecast, history.production, history.updatedEnvironment",
 };
 
 /**
@@ -40,7 +41,7 @@ export const FORMATS = {
       version: "1.2",
       since: "0.3.0",
       brings:
-        "platform settings for planned stops and for configuration that failover depends on, such as switchover and failover",
+        "environment, changes, practices, calibration, slo, objectives.covers, backup.success, needs.safeguards, needs.constraints.newPractices, more kinds of disruptions, and platform settings for planned stops and for configuration that failover depends on, such as switchover and failover",
     },
   ],
   result: [FIRST, RESULT, RESULT_1_2],
@@ -51,7 +52,15 @@ export const FORMATS = {
     { version: "1.1", since: "0.2.0", brings: "failovers, riddenOut, affected, oldLeader, reaction" },
     { version: "1.2", since: "0.3.0", brings: "twoWriters, warnings" },
   ],
-  plan: [FIRST, PLAN],
+  plan: [
+    FIRST,
+    PLAN,
+    {
+      version: "1.2",
+      since: "0.3.0",
+      brings: "environment, measures, notCovered, practices, safeguards, obstacle.waiver",
+    },
+  ],
   sweep: [FIRST, RESULT, RESULT_1_2],
   capacity: [FIRST],
   verify: [FIRST],
@@ -59,7 +68,7 @@ export const FORMATS = {
   import: [{ ...FIRST, since: "0.2.0" }],
   fit: [
     { ...FIRST, since: "0.2.0" },
-    { version: "1.1", since: "0.3.0", brings: "timeZone, serviceHours" },
+    { version: "1.1", since: "0.3.0", brings: "forecast, unknown, timeZone, serviceHours" },
   ],
   part: [{ ...FIRST, since: "0.2.0" }],
   nines: [FIRST],
