@@ -26,7 +26,15 @@ function twenty() {
   const between = ["pilot-light", "warm-standby", "hot-standby", "multi-site"];
   const designs = [...small, ...between].flatMap((architecture) => {
     const nodes = { single: [1, 1], "backup-and-restore": [1, 1] }[architecture] ?? [4, 6];
-    return nodes.map((count, i) => ({ architecture, nodes: count, downtimeCost: "$200/min", seed: String(i) }));
+    // With spare nodes, an active-active cluster rarely has an outage in so short a run.
+    const service = (count) => (architecture === "active-active" ? { service: { need: count } } : {});
+    return nodes.map((count, i) => ({
+      architecture,
+      nodes: count,
+      ...service(count),
+      downtimeCost: "$200/min",
+      seed: String(i),
+    }));
   });
   return { results: designs.map((design) => simulate(design, {}, FEW)) };
 }

@@ -159,6 +159,17 @@ describe("the forecasts of several designs", () => {
     expect(comparisonReport(comparison).verdict.text).toContain("In production the choice");
   });
 
+  it("count a modeled environment once for all copies of a design", { tags: "deep" }, () => {
+    const designs = [{ architecture: "single" }, { architecture: "n+1", nodes: 3 }];
+    const solve = (environment: string) =>
+      compare(designs, { environment, prices: "own-hardware" }, { method: "exact" });
+    const [alone, inCloud] = [solve("none"), solve("cloud")];
+    const getAdded = (down: (comparison: typeof alone) => number | null) => down(inCloud)! - down(alone)!;
+    const toOne = getAdded(({ results }) => results[0]!.downtimePerYear.mean);
+    const toBoth = getAdded(({ purchases }) => purchases[0]!.allUp.downtimePerYear.mean);
+    expect([inCloud.purchases[0]!.copies, toBoth / toOne]).toEqual([2, expect.closeTo(1, 2)]);
+  });
+
   it("are a column of a sweep, and three of its CSV", () => {
     const points = [{ ...atRisk, forecast: { ...createForecast(1), atRisk: atRisk.forecast!.atRisk } }, simulated];
     const sweep = {

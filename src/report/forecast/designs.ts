@@ -1,7 +1,7 @@
 // The production forecasts of several designs side by side.
 import type { Forecast } from "../../answers/forecast.js";
 import type { Result } from "../../answers/result.js";
-import { ofAny, type Row } from "../../answers/rows.js";
+import { downOf, ofAny, type Row } from "../../answers/rows.js";
 import type { Column } from "../words/sideBySide.js";
 import {
   describeEnvironment,
@@ -59,6 +59,9 @@ export function describeDifference(rows: readonly Row[]): string | undefined {
   const [least, most] = [formatProduction(best.forecast), formatProduction(worst.forecast)];
   const ratio = getDowntime(worst) / getDowntime(best);
   if (!(ratio >= NEGLIGIBLE)) return `In production the choice hardly matters: each is down about ${least}/year.`;
+  const isModeled = best.forecast.isModeled && worst.forecast.isModeled;
+  if (isModeled && ratio < SMALL && downOf(worst).low <= downOf(best).high)
+    return `In production the designs show no significant difference: ${least} to ${most} of downtime a year.`;
   const extent = ratio < SMALL ? "matters little" : "matters";
   const more = ratio < 2 ? `${Math.round(100 * (ratio - 1))}% more than` : `${formatRatio(ratio)} times as long as`;
   return `In production the choice ${extent}: ${worst.name} is down ${most}/year, ${more} ${best.name} (${least}).`;

@@ -7,6 +7,7 @@ import { SERVICE_DOWN } from "../../kernel/model.js";
 import { task } from "../../kernel/tasks/task.js";
 import { Column, YEAR } from "../../readings/simulate/observers/observation.js";
 import { accountedFor, answerBy, answerFrom, choiceOf, type Question } from "../answer.js";
+import { listModeledOutages } from "../forecast/environmentOutages.js";
 import { type Ask, isOver, type Progress, withPart } from "../method/ask.js";
 import { type Choice, UNCHOSEN } from "../method/choice.js";
 import { beginTogether } from "../method/replications.js";
@@ -63,7 +64,7 @@ export function compare(
     ),
     differences: others,
     unit: { services, because },
-    purchases: bought.map((one) => purchaseOf(one, results)),
+    purchases: bought.map((one) => purchaseOf(one, results, listModeledOutages(contenders[one.design]!.scenario))),
   };
 }
 

@@ -6,6 +6,7 @@ import { exp, expm1, log1p } from "../../kernel/maths.js";
 import type { Model } from "../../kernel/model.js";
 import { YEAR } from "../../readings/simulate/observers/observation.js";
 import type { Question } from "../answer.js";
+import type { EnvironmentOutage } from "../forecast/environmentOutages.js";
 
 /** How often one design is bought: as many copies as carry the same work as the others, or as the nodes asked for buy. */
 export interface Bought {
@@ -50,8 +51,12 @@ export function copiesFor(
 
 const neededNodes = (model: Model): number => (isClusterModel(model) ? model.cluster.plant.need : 1);
 
-/** What a number of copies of a design comes to, which share nothing with one another. */
-export function purchaseOf({ design, copies, each, alternative }: Bought, results: readonly Result[]): Purchase {
+/** What a number of copies of a design comes to. They share nothing but the `shared` outages of a modeled environment. */
+export function purchaseOf(
+  { design, copies, each, alternative }: Bought,
+  results: readonly Result[],
+  shared: readonly EnvironmentOutage[] = [],
+): Purchase {
   const result = results[design]!;
   const { cost } = result;
   const infrastructure = copies * cost.infrastructure;
@@ -61,7 +66,10 @@ export function purchaseOf({ design, copies, each, alternative }: Bought, result
     alternative,
     nodes: copies * result.nodes,
     services: copies * each,
-    allUp: allUpAtOnce(result, copies),
+    allUp:
+      shared.length > 0 && result.forecast?.isModeled
+        ? combineInEnvironment(result, copies, shared)
+        : allUpAtOnce(result, copies),
     // One of five services down costs a fifth of all of them down, so the cost of outages does not depend on the copies.
     cost: {
       infrastructure,
@@ -92,6 +100,26 @@ function allUpAtOnce({ unavailability, outagesPerYear }: Result, copies: number)
       high: frequency(high, unavailability.low),
       level,
     },
+  };
+}
+
+/** Copies in series in one environment: the first has all of its outages, and each further one adds only its own. */
+function combineInEnvironment(
+  { unavailability, outagesPerYear, perService, forecast }: Result,
+  copies: number,
+  shared: readonly EnvironmentOutage[],
+): Purchase["allUp"] {
+  const ownCauses = forecast!.causes.filter(({ cause }) => !shared.some((outage) => outage.cause === cause));
+  const own = (perService.services * ownCauses.reduce((sum, one) => sum + one.downtimePerYear, 0)) / YEAR;
+  const othersUp = copies === 1 ? 1 : exp((copies - 1) * log1p(-Math.min(own, 1)));
+  const sharedPerYear = YEAR * shared.reduce((sum, { rate }) => sum + rate, 0);
+  const all = through(unavailability, (u) => u + (1 - u) * (1 - othersUp));
+  const frequency = (f: number) => (copies === 1 ? f : othersUp * (f + (copies - 1) * Math.max(0, f - sharedPerYear)));
+  const { mean, low, high, level } = outagesPerYear;
+  return {
+    unavailability: all,
+    downtimePerYear: times(all, YEAR),
+    outagesPerYear: { mean: mean === null ? null : frequency(mean), low: frequency(low), high: frequency(high), level },
   };
 }
 

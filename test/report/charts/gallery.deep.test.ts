@@ -13,6 +13,7 @@ const LEAST_LETTERS = 11;
 
 /** Every chart there is, with the titles of its axes, units included. */
 const AXES: Readonly<Record<string, readonly string[]>> = {
+  forecast: ["configuration"],
   causes: [expect.stringMatching(/^(seconds|minutes) per year$/), "while in", "begun by"],
   levers: ["change of the downtime, per cent"],
   outages: ["1 min", "1 h"],
