@@ -11,7 +11,7 @@ const FAILURE_RATE =
   /^(node|nodeClasses|sites|network|storage|commonCause|disruptions|corruption)\b(?!.*\.(detection|heartbeat)\b).*\.(life|every)\b/;
 
 /** Whether a question says how often anything fails, instead of leaving all of that to the presets. */
-export const hasOwnFailureData = ({ document }: Asked): boolean =>
+const hasOwnFailureData = ({ document }: Asked): boolean =>
   [...fieldsOf(document).keys()].some((path) => FAILURE_RATE.test(path));
 
 /**
