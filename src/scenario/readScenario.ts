@@ -23,7 +23,7 @@ import {
 import { readDocument, valueAt } from "./document.js";
 import { drillAsked } from "./drill/drill.js";
 import { experimentAsked } from "./drill/experiment.js";
-import { expandEnvironment } from "./environment/environment.js";
+import { expandEnvironment } from "./environment/expand.js";
 import type { Overrides } from "./overrides.js";
 import { placesOf } from "./placesOfKeys.js";
 import { platformInForce } from "./platform.js";

@@ -15,7 +15,7 @@ describe("the command line is a contract", () => {
   });
 
   it.concurrent("a run cut short can be replayed with the replications it prints", { tags: "deep" }, async () => {
-    const words = ["run", "--arch", "n+1", "--json", "--max-events", "10000"];
+    const words = ["run", "--arch", "n+1", "--json", "--precision", "1%", "--max-events", "10000"];
     const auto = JSON.parse((await hasim(words)).stdout);
     const replayed = JSON.parse((await hasim([...words, "--replications", String(auto.replications)])).stdout);
     expect(auto.cut).toBe(true);

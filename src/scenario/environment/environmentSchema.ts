@@ -10,7 +10,7 @@ export const ENVIRONMENTS = ["cloud", "datacenter", "server-room", "none"] as co
 export type EnvironmentName = (typeof ENVIRONMENTS)[number];
 
 /** What a team can do against outages that redundancy does not prevent, apart from how it releases. */
-export const PRACTICES = ["on-call", "overload-protection", "dependency-fallbacks"] as const;
+const PRACTICES = ["on-call", "overload-protection", "dependency-fallbacks"] as const;
 export type Practice = (typeof PRACTICES)[number];
 
 const environment = alsoCalled(z.enum(ENVIRONMENTS), {
