@@ -64,7 +64,10 @@ export function briefPlan(plan: PlanResult, style: Style): string {
     ...(plan.environment ? paragraph(plan.environment.text) : []),
     ...searched(plan).map((line) => cut(line, width)),
     ...list("Why", recommendation?.reasons ?? [], why),
-    ...formatMeasures(plan, paint, width),
+    // If no measure pays, the alternatives matter more than the table, which --details has.
+    ...(plan.measures?.rows.some(({ isChosen }) => isChosen)
+      ? formatMeasures(plan, paint, width)
+      : [plan.measures?.conclusion ?? []].flat().flatMap(paragraph)),
     ...summarizeNotCovered(plan).flatMap(paragraph),
     // A rebuild is done by people anyhow.
     ...list(
@@ -106,9 +109,6 @@ function firstOf(texts: readonly string[], width: number, room: number): string[
   return lines;
 }
 
-/** Formats a duration without its confidence interval, which would leave no room for the last column. */
-const formatMean: typeof duration = (estimate) => (estimate.mean ? formatDuration(estimate.mean) : duration(estimate));
-
 /** The cheapest that do what is asked, the advice among them; with no advice the cheapest of all. */
 function closest(plan: PlanResult, paint: Paint, width: number, count: number): string[] {
   if (count === 0) return [];
@@ -117,7 +117,8 @@ function closest(plan: PlanResult, paint: Paint, width: number, count: number): 
   const feasible = candidates.filter((one) => one.feasible && one.id !== chosen);
   const beside = (recommendation ? feasible : candidates).slice(0, count);
   const shown = candidates.filter((one) => one.id === chosen || beside.includes(one));
-  const lines = fitted(table({ ...plan, candidates: shown }, formatMean), width);
+  // Confidence intervals would leave no room for the last column.
+  const lines = fitted(table({ ...plan, candidates: shown }, false), width);
   return shown.length === 0 ? [] : [paint.bold("Beside it, per service"), ...lines];
 }
 
@@ -248,10 +249,7 @@ export function obstacles({ obstacle, candidates }: PlanResult): string[] {
 }
 
 /** Every candidate with its money, its downtime and why it lost. */
-export function table(
-  { candidates, recommendation, currency }: PlanResult,
-  formatDowntime: typeof duration = duration,
-): string[][] {
+export function table({ candidates, recommendation, currency }: PlanResult, withIntervals = true): string[][] {
   const isPriced = candidates.some(({ outageCost, credits }) => outageCost || credits);
   const isBusy = candidates.some(({ underLoad }) => underLoad);
   const hasPractices = candidates.some(({ practices }) => practices?.length);
@@ -260,8 +258,12 @@ export function table(
     one.id.slice(0, one.id.length - tagPractices(one.practices ?? []).length),
     ...(hasPractices ? [`${one.practices?.length ?? 0}`] : []),
     sum(one.infrastructure, currency),
-    ...(isPriced ? [money(one.total, currency)] : []),
-    formatDowntime(one.downtimePerYear),
+    ...(isPriced
+      ? [withIntervals || !one.total.mean ? money(one.total, currency) : sum(one.total.mean, currency)]
+      : []),
+    withIntervals || !one.downtimePerYear.mean
+      ? duration(one.downtimePerYear)
+      : formatDuration(one.downtimePerYear.mean),
     ...(isBusy ? loadCells(one.underLoad) : []),
     verdict(one, recommendation?.candidate.id === one.id),
   ]);

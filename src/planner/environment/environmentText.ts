@@ -27,10 +27,14 @@ export function summarizeNotCovered({ notCovered = [], currency }: PlanResult): 
   const possible = notCovered.filter(({ extraCostPerYear }) => extraCostPerYear !== null);
   const impossible = notCovered.filter(({ extraCostPerYear }) => extraCostPerYear === null);
   const formatCost = ({ label, extraCostPerYear, plusTraffic }: NotCovered): string =>
-    `${label} +${sum(extraCostPerYear!, currency)}${plusTraffic ? " and traffic" : ""}`;
+    extraCostPerYear === 0 && !plusTraffic
+      ? `${label} at no extra cost`
+      : `${label} +${sum(extraCostPerYear!, currency)}${plusTraffic ? " and traffic" : ""}`;
   const parts = [
     possible.map(formatCost).join(", "),
     impossible.length > 0 ? `nothing considered covers ${impossible.map(({ label }) => label).join(", ")}` : "",
   ];
-  return [`Not covered by the RTO/RPO (estimated cost/year): ${parts.filter((part) => part !== "").join("; ")}.`];
+  return [
+    `Not covered by the RTO/RPO, with the estimated cost/year to cover it: ${parts.filter((part) => part !== "").join("; ")}.`,
+  ];
 }

@@ -1,8 +1,10 @@
 import { z } from "zod";
-import { block, rate, share } from "../../notation/document/fields.js";
-import type { Finding } from "../../notation/document/problem.js";
+import { block, quantity, share } from "../../notation/document/fields.js";
+import { type Finding, quote } from "../../notation/document/problem.js";
 import { alsoCalled } from "../../notation/document/synonyms.js";
 import { law } from "../../notation/laws/lawNotation.js";
+import type { Parsed } from "../../notation/units/quantity.js";
+import { parseRate } from "../../notation/units/rate.js";
 import { calibration } from "./calibration.js";
 
 /** Where a cluster can run. With `none`, nothing fails but what the scenario describes. */
@@ -18,8 +20,19 @@ const environment = alsoCalled(z.enum(ENVIRONMENTS), {
   cloud: ["public cloud", "aws", "azure", "gcp"],
 });
 
+/** Reads how often a team deploys, per second: `20/month`, `5 deploys a day`, `weekly`. */
+function parseDeploys(text: string): Parsed<number> {
+  if (/\/\s*m\s*$/i.test(text))
+    return { message: `${quote(text)} could mean per minute or per month`, suggestion: `${text.trim()}onth` };
+  const plain = text.trim().replace(/(?<=\d)\s*(?:deploy(?:ment)?|release)s?\b/i, "");
+  const read = parseRate(/^\p{L}+ly$/u.test(plain) ? `once ${plain}` : plain);
+  return "value" in read ? read : parseRate(text);
+}
+
 const changes = block({
-  deploys: rate.optional().describe("How often a release is deployed: 20/month."),
+  deploys: quantity(parseDeploys, "rate", "string", "20/month")
+    .optional()
+    .describe("How often a release is deployed: 20/month."),
   failureRate: share
     .optional()
     .describe("Share of the deploys that take the service down if they reach every node: 5%."),

@@ -184,6 +184,13 @@ describe("how a team works", () => {
     expect(minutesOf(simulate(careful, {}, BRIEFLY), "release")).toBe(0);
   });
 
+  it("reads how often it deploys as people write it", () => {
+    const releases = (deploys: string) => minutesOf(solve({ ...SINGLE, changes: { deploys } }), "release");
+    for (const deploys of ["daily", "7 deploys a week", "1 release/day"])
+      expect(releases(deploys)).toBeCloseTo(releases("1/d"), 6);
+    expect(check({ ...SINGLE, changes: { deploys: "20/m" } })).toMatchObject([{ suggestion: "20/month" }]);
+  });
+
   it("refuses releases that are described twice", () => {
     expect(check({ ...SINGLE, changes, disruptions: [{ kind: "release" }] })).toMatchObject([
       { path: "disruptions[0].kind", message: expect.stringContaining("count twice") },
