@@ -85,9 +85,11 @@ export function briefPlan(plan: PlanResult, style: Style): string {
     moreLine(`all ${plan.candidates.length} candidates, what was not considered, notes`, paint, width),
   ];
   const warnings = recommendation?.warnings ?? [];
-  const room = linesAt(width) - head.length - Math.min(1, warnings.length);
+  // Two lines for each of two warnings, and one that counts the others.
+  const minWarningLines = Math.min(5, 2 * warnings.length);
+  const room = linesAt(width) - head.length - minWarningLines;
   const body = ROOMS.map(compose).find(({ length }) => length <= room) ?? compose(ROOMS.at(-1)!);
-  return budgeted({ head, warnings, body }, paint, width);
+  return budgeted({ head, warnings, body, minWarningLines }, paint, width);
 }
 
 /** The table of measures and its conclusion; nothing for a plan without an environment. */

@@ -68,7 +68,7 @@ describe("a stack of 1 000 services", () => {
   it("counts in ten seconds what it does not name", () => {
     const text = briefStack(many(), STYLE);
     expect(text.match(/^ {2}s\d+ /gm)!.length + Number(/and (\d+) more/.exec(text)![1])).toBe(1000);
-    expect(text).toMatch(/\[no-copy\].*single points.*…\n\n.*\n--details for/s);
+    expect(text).toMatch(/\[no-copy\].*single points.*…\n.*\n--details for/s);
   });
 
   it("reports what is left out", () => {
