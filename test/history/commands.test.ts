@@ -31,8 +31,19 @@ it("says what the model leaves out, and whether chance explains the rest", async
 });
 
 it("knows every cause as left out of a bare cluster, and none that it has", async () => {
-  const words = ["cert", "deploy", "config", "DNS", "human error", "power", "network", "in maintenance"];
-  const history = `date,minutes,cause\n${words.map((word, i) => `2024-0${i + 1}-01,5,${word}`).join("\n")}`;
+  const words = [
+    "cert",
+    "deploy",
+    "config",
+    "DNS",
+    "human error",
+    "power",
+    "network",
+    "overload",
+    "dependency",
+    "in maintenance",
+  ];
+  const history = `date,minutes,cause\n${words.map((word, i) => `2024-${String(i + 1).padStart(2, "0")}-01,5,${word}`).join("\n")}`;
   expect(causesOf(await held(`architecture: active-passive\n${node("1h")}`, history))).toEqual(
     CAUSES.map(({ name }) => name),
   );

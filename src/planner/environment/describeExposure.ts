@@ -37,7 +37,7 @@ export function describeExposure(asked: Asked, changes: Document, cluster: Scena
       const helps = (practice: PracticeName): boolean =>
         (describe([practice])?.unavailability ?? 1) < today.unavailability;
       const open = needs.constraints?.newPractices === false ? [] : PRACTICE_NAMES.filter(helps);
-      const others = Array.from({ length: 1 << (open.length - 1) }, (_, i) =>
+      const others = Array.from({ length: (1 << open.length) - 1 }, (_, i) =>
         open.filter((_, bit) => (i + 1) & (1 << bit)),
       );
       const all = [today, ...others.flatMap((practices) => describe(practices) ?? [])];

@@ -7,7 +7,7 @@ import { formatSaving } from "./measures.js";
 /** The table of measures, with its head. The first cell marks those that are part of the recommendation. */
 export function listMeasureRows({ rows }: Measures, currency: string): string[][] {
   return [
-    ["Measure", "Cost/year", "Downtime saved/year", "Chosen"],
+    ["Measure", "Cost/year", "Marginal saving/year", "Chosen"],
     ...rows.map(({ label, costPerYear, downtimeSavedPerYear, isChosen }) => [
       label,
       sum(costPerYear, currency),

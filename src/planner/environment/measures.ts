@@ -132,5 +132,5 @@ function compareCanary(rows: readonly Measure[], currency: string): string | nul
   const describe = ({ downtimeSavedPerYear, costPerYear }: Measure, per: string): string =>
     `${formatSaving(downtimeSavedPerYear)}${per} for ${sum(costPerYear, currency)}`;
   const subject = better === canary ? `A canary buys more than ${node.label}` : `A canary buys less than ${node.label}`;
-  return `${subject}: it saves ${describe(canary, "/year")}, against ${describe(node, "")}.`;
+  return `${subject}: it saves ${describe(canary, "/year")}; the hardware saves ${describe(node, "")}.`;
 }

@@ -50,5 +50,7 @@ export const CAUSES: readonly Cause[] = [
     section: "network:",
     missing: "network partitions",
   },
+  { name: "overload", words: /\b(overload\w*|traffic (spike|surge)s?)\b/i, ...disruption("overload") },
+  { name: "dependencies", words: /\b(dependenc(y|ies)|third[ -]party)\b/i, ...disruption("dependency") },
   PLANNED_WORK,
 ];
