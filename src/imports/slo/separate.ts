@@ -25,7 +25,9 @@ export function separateSlos(sources: readonly Source[]): SeparatedSlos {
       problems.push(error.problem);
     }
   }
-  const dedicated = new Map([...found].flatMap(([source, file]) => (file.holdsOnlySlos ? [[source, file.format]] : [])));
+  const dedicated = new Map(
+    [...found].flatMap(([source, file]) => (file.holdsOnlySlos ? [[source, file.format]] : [])),
+  );
   const definitions = [...found.values()].flatMap((file) => file.definitions);
   const selection = selectSlo(definitions, undefined, "--slo-name");
   if ("problems" in selection && dedicated.size > 0) problems.push(...selection.problems);
