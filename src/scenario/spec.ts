@@ -7,6 +7,7 @@ import { restartsOf } from "../cluster/repair/restartSpec.js";
 import type { Ground } from "../cluster/section.js";
 import { SECTIONS, type SectionSpecs } from "../cluster/sections.js";
 import type { ClusterSpec, FailureModeSpec, LoadSpec, NodeClassSpec, PartsSpec } from "../cluster/spec.js";
+import { favorTail } from "../kernel/laws/lognormal.js";
 import { lawOf, lifeOf } from "../notation/laws/law.js";
 import type { LawNotation } from "../notation/laws/lawNotation.js";
 import type { Defaults } from "../notation/presets/defaults.js";
@@ -144,7 +145,8 @@ function repairOf(own: LawNotation | undefined, written: Written, { defaults, co
   if (said !== undefined) return { repair: lawOf(said) };
   const preset = (field: string) => `repair.${contract()}.${field}`;
   const isWorking = written.workingHours !== undefined && defaults.has(preset("working"));
-  const repair = lawOf(defaults.law("repair", preset(isWorking ? "working" : "law")));
+  const law = lawOf(defaults.law("repair", preset(isWorking ? "working" : "law")));
+  const repair = Object.hasOwn(written.repairContracts ?? {}, contract()) ? law : favorTail(law);
   if (written.workingHours === undefined) return { repair };
   return { repair, aroundTheClock: defaults.word("repair.hours", preset("hours")) === "around the clock" };
 }

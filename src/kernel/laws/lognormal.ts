@@ -10,6 +10,8 @@ export interface Lognormal extends Law {
   readonly median: number;
   /** Standard deviation of the logarithm. */
   readonly sigma: number;
+  /** True if rare-event sampling should draw its longest values far more often (`favorTail`). */
+  readonly favorsTail?: boolean;
 }
 
 /**
@@ -49,6 +51,19 @@ export function lognormalFromMoments({ mean, cv }: { readonly mean: number; read
   requirePositive("lognormal", "cv", cv);
   return lognormal({ mean, sigma: Math.sqrt(log1p(cv * cv)) });
 }
+
+/**
+ * The same distribution, marked so that rare-event sampling favors its tail if it is lognormal with a standard deviation of more than twice
+ * its mean. That saves work with the preset repair times, but it can cost work in other models, so no other distribution is marked.
+ */
+export const favorTail = withRecipe("favorTail", (law: Law): Law => {
+  if (law.kind !== "lognormal" || law.variance <= 4 * law.mean * law.mean) return law;
+  if (!marked.has(law)) marked.set(law, { ...(law as Lognormal), favorsTail: true });
+  return marked.get(law)!;
+});
+
+/** The solver and the planner's caches tell distributions apart by identity, so each is marked once. */
+const marked = new WeakMap<Law, Lognormal>();
 
 const lognormalWith = withRecipe("lognormal", (median: number, sigma: number, mean: number): Lognormal => {
   function cumulativeHazard(age: number): number {

@@ -138,7 +138,7 @@ export class Forcing implements Chance {
     const longer = this.longer(law);
     if (longer === null) return law.sample(this.stream);
     this.stretched = true;
-    if (isHeavyTailed(law)) return this.sampleHeavyTail(law);
+    if (favorsTail(law)) return this.sampleHeavyTail(law);
     const seconds = this.stream.uniform() < 0.5 ? law.sample(this.stream) : longer(this.stream);
     this.weigh(1 / (0.5 + (0.5 * seconds) / law.mean));
     return seconds;
@@ -334,9 +334,7 @@ export class Forcing implements Chance {
   }
 }
 
-/** Whether a distribution is lognormal with a standard deviation of more than twice its mean. */
-const isHeavyTailed = (law: Law): law is Lognormal =>
-  law.kind === "lognormal" && law.variance > 4 * law.mean * law.mean;
+const favorsTail = (law: Law): law is Lognormal => (law as Lognormal).favorsTail === true;
 
 /** On a lattice, as of heartbeats, where each moment alone has so small a chance, the hazard that jumps by it is as good as a smooth one, to as many digits. */
 const SELDOM = 1e-4;
