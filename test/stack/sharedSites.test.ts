@@ -63,7 +63,9 @@ it("a service that is down for ten hours a year with its room is not said to hav
   tags: "deep",
 }, () => {
   const inRooms = (rooms: string, spread: string) =>
-    stackIn(`stack:
+    stackIn(`repair: {lognormal: {mean: 6h, sigma: 0.6}}
+crews: 1
+stack:
   sites: [${rooms}]
   services:
     either: {dependsOn: [{anyOf: [old, new]}]}
