@@ -1,7 +1,8 @@
 # What strikes many nodes at once: it stops the whole service though each node runs, or takes some of the nodes.
 disruption:
-  # release, configuration, overload, dependency and network divide the 3.3 outages a year that a typical service has apart from its zone and
-  # region (status pages of 13 providers, critical incidents, and 7 probed sites) by the causes of 396 incidents at Google Cloud, GitHub and Azure.
+  # The rates of release, configuration, overload, dependency and network are derived, not counted. Together they give 3.3 outages a year of 2 h,
+  # which with a zone and a region is the median downtime of 13 status pages (critical incidents) and 7 probed sites, about 7 h. That total is
+  # divided roughly as the causes of 396 incidents at Google Cloud, GitHub and Azure.
   # The causes of the first two are model-labelled; those of Azure were labelled by the authors of atlarge-research/llm-cloud-incident-extraction.
   release:
     every: {value: 9 months, low: 4y, high: 2 months, grade: measured, source: "status pages and probes; releases and latent bugs began about 40% of the incidents (causes model-labelled; the split from configuration is assumed)"}

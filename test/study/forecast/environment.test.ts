@@ -73,9 +73,9 @@ describe("the production forecast", () => {
     const pair = { architecture: "active-passive", ...SIMPLE, detection: "3s", prices: "cloud" };
     const modeled = simulate({ ...pair, environment: "cloud", horizon: "100y" }, {}, { ...BRIEFLY, replications: 20 });
     expect(modeled.splitBrain!.incidentsPerYear.mean).toBeGreaterThan(0.15);
-    // 0.2 partitions a year, each followed by 90 min of resynchronization.
+    // 0.2 partitions a year, each followed by 90 min of resynchronization. 400 of them, with sigma 0.6, have a standard error of 6%.
     for (const result of [modeled, simulate(pair, {}, BRIEFLY)])
-      expect(minutesOf(result, "partition") / 18).toBeCloseTo(1, 0);
+      expect(Math.abs(minutesOf(result, "partition") / 18 - 1)).toBeLessThan(3.5 * 0.06);
     expect(listCauses({ ...pair, state: "stateless" })).not.toContain("partition");
   });
 
