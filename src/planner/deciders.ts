@@ -1,8 +1,8 @@
 import { times } from "../kernel/estimators/estimates.js";
 import { formatDuration } from "../notation/units/duration.js";
 import { duration, sum } from "../notation/words/numbers.js";
+import { phrase } from "../notation/words/said.js";
 import { YEAR } from "../readings/simulate/observers/observation.js";
-import { phrase } from "../report/words/layout.js";
 import { withPractices } from "./environment/variants.js";
 import type { Candidate } from "./market/candidates.js";
 import { nameBeside, nameOf } from "./market/names.js";

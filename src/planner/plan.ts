@@ -35,7 +35,7 @@ import { type Asked, checkSize, type Question, readQuestion } from "./question.j
 import { shortlist } from "./race/shortlist.js";
 import { reasonsFor } from "./reasons.js";
 import { obstacleOf } from "./relax.js";
-import { explainSafeguards } from "./safeguards/safeguardsText.js";
+import { explainSafeguards } from "./safeguards/explainSafeguards.js";
 import { findWaiver } from "./safeguards/waiver.js";
 import { bettered, settingsOpen } from "./settings/bettered.js";
 import { grantedBy, warningsBeside } from "./told/granted.js";

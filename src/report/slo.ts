@@ -6,13 +6,13 @@ import type { Sweep } from "../answers/sweep.js";
 import { printable } from "../notation/document/printable.js";
 import { formatDuration } from "../notation/units/duration.js";
 import { formatWindow } from "../notation/units/window.js";
-import { said } from "../notation/words/said.js";
+import { phrase, said } from "../notation/words/said.js";
 import { ALLOWED_MISSES } from "../study/slo/estimateSlo.js";
 import type { Cell } from "./csv.js";
 import { type Part, type Report, table } from "./page/report.js";
 import { describeReleasePace } from "./releasePace.js";
 import { formatProbability, formatPromisable, formatTarget, selectDeciding } from "./sloFormat.js";
-import { columns, paintOf, phrase, type Style, wrapped } from "./words/layout.js";
+import { columns, paintOf, type Style, wrapped } from "./words/layout.js";
 
 /** Any result that may have an SLO. */
 type Answer = Pick<Result, "slo" | "objectives"> | Comparison | Sweep;

@@ -7,7 +7,7 @@ import type { Today } from "../market/today.js";
 import { heldTo, judge, only, type Terms } from "../measure/judge.js";
 import type { Gauge } from "../measure/measure.js";
 import type { Judged, Obstacle, Option, OptionKind } from "../planResult.js";
-import { formatAdditions } from "../safeguards/safeguardsText.js";
+import { formatAdditions } from "../safeguards/explainSafeguards.js";
 import { changesFrom } from "./changes.js";
 
 /** What options are looked for in, and what was found before. */

@@ -1,6 +1,7 @@
 import type { Estimate, Result } from "../../answers/result.js";
 import { duration } from "../../notation/words/numbers.js";
-import { columns, type Paint, phrase } from "../words/layout.js";
+import { phrase } from "../../notation/words/said.js";
+import { columns, type Paint } from "../words/layout.js";
 
 /** A cause of downtime; seconds a year, and its share of the whole. */
 export interface CauseShare {

@@ -1,7 +1,8 @@
 import type { Cost, Estimate, Result } from "../../answers/result.js";
 import { formatDuration } from "../../notation/units/duration.js";
 import { money, sum } from "../../notation/words/numbers.js";
-import { columns, type Paint, phrase } from "../words/layout.js";
+import { phrase } from "../../notation/words/said.js";
+import { columns, type Paint } from "../words/layout.js";
 
 /** What it costs a year: line by line, with outages, and in a bad year. */
 export function costText({ cost }: Result, paint: Paint): string[] {

@@ -11,6 +11,7 @@ import type {
 import { DISRUPTION_OF, type DomainKind } from "../../cluster/site/sitesSpec.js";
 import { complement } from "../../kernel/estimators/estimates.js";
 import { formatDuration, roughDuration } from "../../notation/units/duration.js";
+import { phrase } from "../../notation/words/said.js";
 import { causeShares, wholePercent } from "../answer/causes.js";
 import {
   describeProduction,
@@ -20,7 +21,6 @@ import {
   nameEnvironment,
   nameSubject,
 } from "../forecast/words.js";
-import { phrase } from "../words/layout.js";
 import { type Chart, intervals, layer, roomFor, rows, SMALL, titled, WIDTH, words } from "./chart.js";
 import { shortened } from "./looks/textWidth.js";
 import { BLUE, COLOURS } from "./looks/theme.js";

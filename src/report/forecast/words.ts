@@ -1,10 +1,11 @@
 // The phrases in which the terminal, reports and the page show a production forecast.
+
 import type { Forecast } from "../../answers/forecast.js";
 import type { Estimate, Result } from "../../answers/result.js";
 import type { StackResult } from "../../answers/stack.js";
 import { roughDuration, YEAR } from "../../notation/units/duration.js";
 import { powerOf } from "../../notation/words/digits.js";
-import { phrase } from "../words/layout.js";
+import { phrase } from "../../notation/words/said.js";
 
 /** A result that can have a production forecast. */
 export type Forecasted = Result | StackResult;

@@ -63,11 +63,6 @@ export function columns(rows: readonly (readonly string[])[]): string[] {
   return rows.map((row) => `  ${row.map((cell, i) => cell.padEnd(widths[i] ?? 0)).join("  ")}`.trimEnd());
 }
 
-/** A key in words: manualRecovery as "manual recovery". */
-export function phrase(name: string): string {
-  return name.replace(/(?<=[a-z])[A-Z](?=[a-z])/g, (letter) => ` ${letter.toLowerCase()}`);
-}
-
 const WIDEST = 40;
 
 /** Counts as bars, one bin a line, the fullest as wide as a bar gets; a bin with anything in it has a mark. */

@@ -1,6 +1,6 @@
 import type { TopLevelSpec } from "vega-lite";
 import { PHASES } from "../../../cluster/vocabulary.js";
-import { phrase } from "../../words/layout.js";
+import { phrase } from "../../../notation/words/said.js";
 import { type Chart, LARGE, SMALL } from "../chart.js";
 
 /** For a light or a dark page. */

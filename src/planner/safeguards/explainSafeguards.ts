@@ -1,0 +1,27 @@
+import type { Safeguards } from "../../answers/safeguards.js";
+import { formatDuration } from "../../notation/units/duration.js";
+import { said } from "../../notation/words/said.js";
+import type { Candidate } from "../market/candidates.js";
+import { SELF_FENCING } from "./listSafeguards.js";
+
+/** Says which safeguards of a design an existing cluster may lack, because the scenario does not describe them. */
+export function formatAdditions({ included }: Safeguards): string[] {
+  const added = included.filter((one) => one.added).map(({ text }) => text);
+  if (added.length === 0) return [];
+  const last = added.pop();
+  return [`make sure it has ${added.length > 0 ? `${added.join(", ")} and ` : ""}${last}`];
+}
+
+/** Returns the notes on what the safeguards of a recommendation assume. */
+export function explainSafeguards({ safeguards: { required, included }, scenario, changes }: Candidate): string[] {
+  if (!required) return [];
+  return said(
+    included.some(({ text }) => text === SELF_FENCING) &&
+      `${SELF_FENCING}: the primary stops writing as soon as it loses quorum, as with a leader lease or DRBD quorum`,
+    changes.takeover !== undefined &&
+      `a running replica is assumed to take over in ${formatDuration(scenario.spec.takeover.law.mean)} on average (--takeover)`,
+    scenario.needs?.data?.size === undefined &&
+      included.some(({ name }) => name !== "fencing") &&
+      "storage and backup are priced for 1 TB of data per service (--data-size)",
+  );
+}
