@@ -15,7 +15,7 @@ const floors = [
   ["report", "Data in, string out: choosing among candidates belongs to src/planner."],
   ["planner", "It judges results: files, terminal and flags belong to src/cli, which calls it."],
   ["library", "It is what src/index.ts offers: terminal, flags and files that a person names belong to src/cli."],
-  ["page", "It runs in a browser, beside src/cli: move what both need into src/library."],
+  ["page", "It runs in a browser, beside src/cli: move what both need into src/api."],
   ["pool", "It runs tasks in threads and on other machines: flags, and what is said to a person, belong to src/cli."],
 ];
 const cli = "cli";
@@ -86,17 +86,17 @@ module.exports = {
     },
     {
       name: "page-stands-beside-the-cli",
-      comment: "Why: the page is published as one file, not as modules. Do: move what both need into src/library.",
+      comment: "Why: the page is published as one file, not as modules. Do: move what both need into src/api.",
       severity: "error",
       from: { path: `^src/(${cli}/|pool/|index\\.ts$)` },
-      to: { path: "^src/page/" },
+      to: { path: "^src/web/" },
     },
     {
       name: "engine-in-the-worker",
       comment:
         "Why: the page would hold the engine twice, and stand still while it works. Do: add a call to engine/worker.ts.",
       severity: "error",
-      from: { path: "^src/page/", pathNot: "^src/page/engine/" },
+      from: { path: "^src/web/", pathNot: "^src/web/engine/" },
       to: {
         path: "^src/",
         pathNot: "^src/(page/(?!engine/)|notation/(units|words)/)",
@@ -105,7 +105,7 @@ module.exports = {
     },
     {
       name: "library-without-the-cli",
-      comment: "Why: programs that import hasim need no terminal. Do: move what both need into src/library.",
+      comment: "Why: programs that import hasim need no terminal. Do: move what both need into src/api.",
       severity: "error",
       from: { path: "^src/index\\.ts$" },
       to: { path: `^src/${cli}/` },
@@ -122,9 +122,9 @@ module.exports = {
       name: "pure-below-the-cli",
       comment:
         "Why: the same code runs in Node, in a worker and in a browser, and gives the same bytes. Do: take data as an " +
-        "argument; src/cli does the reading and writing (and src/library/catalogue.ts reads the presets of the package).",
+        "argument; src/cli does the reading and writing (and src/api/catalogue.ts reads the presets of the package).",
       severity: "error",
-      from: { path: "^src/", pathNot: `^src/(${cli}|pool)/|^src/library/catalogue\\.ts$` },
+      from: { path: "^src/", pathNot: `^src/(${cli}|pool)/|^src/api/catalogue\\.ts$` },
       to: { dependencyTypes: ["core"] },
     },
     {

@@ -17,7 +17,7 @@ const SELDOM = /^(vega|vega-lite|@resvg\/resvg-js|@clack\/prompts)$/;
 const PACKAGE = /^[^?]*node_modules\/(?:@[^/]+\/)?[^/]+/;
 
 const COMMAND = "dist/bin/hasim.js";
-const ENGINE = "dist/readings/simulate/engine/compiled.js";
+const ENGINE = "dist/solvers/simulation/engine/compiled.js";
 const LICENSES = "dist/bin/LICENSES.txt";
 
 /** A folder changes with the names in it. */
@@ -77,7 +77,7 @@ async function command() {
   // Yargs asks import.meta for configuration files, of which hasim has none.
   const checks = { emptyImportMeta: false, pluginTimings: false };
   const plugins = [licenses({ thirdParty: { output: LICENSES } }), QUICK_START];
-  const input = ["dist/cli/hasim.js", ...filesIn("dist/pool/scripts").filter((file) => file.endsWith(".js"))];
+  const input = ["dist/cli/hasim.js", ...filesIn("dist/parallel/scripts").filter((file) => file.endsWith(".js"))];
   const bundle = await rolldown({ input, platform: "node", external: SELDOM, plugins, checks });
   const names = { entryFileNames: "[name]-[hash].cjs", chunkFileNames: "[name]-[hash].cjs" };
   const { output } = await bundle.generate({ dir: "dist/bin", format: "cjs", strict: true, comments: false, ...names });
@@ -147,7 +147,7 @@ async function script(input, packages) {
     const catalogue = { presets: new Map(${readFileSync("dist/presets.json", "utf8")}.map((one) => [one.id, one])) };
     export const loadCatalogue = () => catalogue;`;
   const plugins = [
-    { name: "presets", load: { filter: { id: /library.catalogue\.js$/ }, handler } },
+    { name: "presets", load: { filter: { id: /api.catalogue\.js$/ }, handler } },
     // The policy of the page lets no code be compiled.
     {
       name: "no WebAssembly",
@@ -176,13 +176,13 @@ function licenceOf(folder) {
   return file ? text : text.slice(text.lastIndexOf("Copyright"));
 }
 
-/** The page without a scenario: `src/page/hasim.html` with its gaps filled. */
+/** The page without a scenario: `src/web/hasim.html` with its gaps filled. */
 async function page() {
   const packages = new Set();
   const [view, engine] = await Promise.all(
-    ["dist/page/main.js", "dist/page/engine/worker.js"].map((input) => script(input, packages)),
+    ["dist/web/main.js", "dist/web/engine/worker.js"].map((input) => script(input, packages)),
   );
-  const style = readFileSync("src/page/page.css", "utf8").replace(/\s+/g, " ");
+  const style = readFileSync("src/web/page.css", "utf8").replace(/\s+/g, " ");
   const hash = (text) => `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
   const licences = [...packages]
     .sort()
@@ -196,8 +196,8 @@ async function page() {
     licences: [`hasim\n${licenceOf(".")}`, ...licences].join("\n"),
   };
   put(
-    "dist/page/hasim.html",
-    readFileSync("src/page/hasim.html", "utf8").replace(/\{\{(\w+)\}\}/g, (_, gap) => gaps[gap]),
+    "dist/web/hasim.html",
+    readFileSync("src/web/hasim.html", "utf8").replace(/\{\{(\w+)\}\}/g, (_, gap) => gaps[gap]),
   );
 }
 

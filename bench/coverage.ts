@@ -1,4 +1,4 @@
-import { clopperPearson } from "../src/kernel/estimators/shares/clopperPearson.js";
+import { clopperPearson } from "../src/kernel/statistics/shares/clopperPearson.js";
 import { type Cell, coverage, MODELS, type Sampling, truthOf } from "../test/study/method/coverage.js";
 
 /*

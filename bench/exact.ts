@@ -1,6 +1,6 @@
 import { resolve } from "node:path";
-import { enumerate } from "../src/readings/enumerate/enumerate.js";
-import { steadyState } from "../src/readings/longRun/steadyState.js";
+import { enumerate } from "../src/solvers/markov/stateSpace/enumerate.js";
+import { steadyState } from "../src/solvers/markov/steadyState/steadyState.js";
 import { secondsOf } from "./measure.js";
 
 /*

@@ -1,5 +1,5 @@
 import { Agenda } from "../src/kernel/agenda.js";
-import { Stream } from "../src/kernel/stream.js";
+import { Stream } from "../src/kernel/random/stream.js";
 
 export interface HoldResult {
   /** CPU seconds for n steps, after a warm-up of n/5. */

@@ -2,15 +2,15 @@ import { readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join, resolve } from "node:path";
 
-import { type Candidate, candidatesFor } from "../src/planner/market/candidates.js";
-import { misfits, priceOf, type Terms } from "../src/planner/measure/judge.js";
-import { newGauge } from "../src/planner/measure/measure.js";
+import { type Candidate, candidatesFor } from "../src/planner/candidates/candidates.js";
+import { misfits, priceOf, type Terms } from "../src/planner/evaluation/judge.js";
+import { newGauge } from "../src/planner/evaluation/measure.js";
 import { termsOf } from "../src/planner/plan.js";
 import { readQuestion } from "../src/planner/question.js";
-import { contenderOf } from "../src/planner/race/contender.js";
-import type { Contender, Race } from "../src/planner/race/field.js";
-import { race, toAll } from "../src/planner/race/race.js";
-import { raceOf } from "../src/planner/race/shortlist.js";
+import { contenderOf } from "../src/planner/selection/contender.js";
+import type { Contender, Race } from "../src/planner/selection/field.js";
+import { race, toAll } from "../src/planner/selection/race.js";
+import { raceOf } from "../src/planner/selection/shortlist.js";
 import { catalogue } from "../test/scenario/catalogue.js";
 import { timed } from "./measure.js";
 

@@ -1,9 +1,9 @@
-import { studentTQuantile } from "../src/kernel/special/distributions.js";
-import { masterKey } from "../src/kernel/streams.js";
-import { Column, type Observation } from "../src/readings/simulate/observers/observation.js";
-import { handlersOf, Watch } from "../src/readings/simulate/watch.js";
+import { studentTQuantile } from "../src/kernel/math/special/distributions.js";
+import { masterKey } from "../src/kernel/random/streams.js";
+import { Column, type Observation } from "../src/solvers/simulation/observers/observation.js";
+import { handlersOf, Watch } from "../src/solvers/simulation/watch.js";
 import { AcceleratedRun, acceleratedUnavailability } from "../src/study/method/accelerated.js";
-import { ORACLES, type Oracle } from "../test/readings/accelerate/rareOracles.js";
+import { ORACLES, type Oracle } from "../test/solvers/rareEvent/rareOracles.js";
 import { secondsOf } from "./measure.js";
 
 /*

@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { posix, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 
-const ENTRY = "src/readings/simulate/engine/entry.ts";
+const ENTRY = "src/solvers/simulation/engine/entry.ts";
 const PORTABLE = "src/kernel/portable.ts";
 const OPTIONS = "--runtime stub --debug --noAssert --uncheckedBehavior always --memoryBase 1024 --initialMemory 128";
 
@@ -76,7 +76,7 @@ async function compiled(sources) {
     readFile: (name) => sources.get(name) ?? null,
     writeFile: (_, contents) => void written.push(contents),
   });
-  if (error) throw new Error(`a portable module (src/readings/README.md) is no AssemblyScript:\n${stderr}`);
+  if (error) throw new Error(`a portable module (src/solvers/README.md) is no AssemblyScript:\n${stderr}`);
   return written[0];
 }
 

@@ -2,12 +2,12 @@
 
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { FIGURES } from "../dist/figures/list.js";
-import { OWN } from "../dist/figures/own.js";
-import { FILE_FORMATS } from "../dist/imports/registry.js";
+import { loadCatalogue } from "../dist/api/catalogue.js";
+import { FILE_FORMATS } from "../dist/importers/registry.js";
 import { ARCHITECTURES, PLATFORMS } from "../dist/index.js";
-import { loadCatalogue } from "../dist/library/catalogue.js";
-import { quotingPresets } from "../dist/notation/presets/presets.js";
+import { quotingPresets } from "../dist/input/presets/presets.js";
+import { FIGURES } from "../dist/metrics/list.js";
+import { OWN } from "../dist/metrics/own.js";
 import { VARIED } from "../dist/planner/varied.js";
 
 const here = new URL(".", import.meta.url);

@@ -1,12 +1,12 @@
 // Every chart from a scenario, on one page for light and dark screens: node gallery/gallery.mjs [FILE.html]
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
+import { loadCatalogue } from "../dist/api/catalogue.js";
+import { questionFrom } from "../dist/api/given.js";
 import { compare, DEFAULT_ASK, drill, fit as fitted, plan, simulate, solve, stack } from "../dist/index.js";
-import { loadCatalogue } from "../dist/library/catalogue.js";
-import { questionFrom } from "../dist/library/given.js";
 import { capacity } from "../dist/planner/capacity/capacity.js";
 import * as charts from "../dist/report/charts/chartsOf.js";
-import { figures, page } from "../dist/report/charts/looks/page.js";
+import { figures, page } from "../dist/report/charts/style/page.js";
 import { placesOf, sweep } from "../dist/study/compare/sweep.js";
 import { playExperiment } from "../dist/study/drill/experiment.js";
 

@@ -1,13 +1,18 @@
 // The library: what the command line does, as functions. Everything exported here is documented where it stands.
 
-export type { Comparison, Difference } from "./answers/comparison.js";
-export type { DrillResult } from "./answers/drill.js";
-export type { AgainstHistory, Fit, HistoryForecast } from "./answers/fit.js";
-export type { Cost, Estimate, Quantiles, Result } from "./answers/result.js";
-export type { Imported, Review } from "./answers/review.js";
-export type { SloFigures, SloResult } from "./answers/slo.js";
-export type { StackResult } from "./answers/stack.js";
-export type { Check } from "./answers/verify.js";
+/** The commands. */
+export { check, compare, drill, plan, simulate, solve, stack, verify } from "./api/answers.js";
+/** For notebooks and programs that show what they found: charts, tables, words. */
+export { type Answer, charts, draw, type Picture } from "./api/charts.js";
+/** What a cluster's own files describe, and what an expert would say of them. */
+export { type Files, importFiles, reviewFiles } from "./api/files.js";
+export { type Given, ScenarioError } from "./api/given.js";
+/** What a history of outages shows. */
+export { compareWithHistory, fit } from "./api/history.js";
+export { inWords, type Row, rows, table } from "./api/notebook.js";
+export { PLATFORMS, type Protocol } from "./api/platforms.js";
+/** The target and window in Sloth, Pyrra and OpenSLO files. */
+export { importSlo } from "./api/slo.js";
 export type { Architecture, Complaint, Design } from "./architectures/architecture.js";
 export { ARCHITECTURES, architectureNamed } from "./architectures/registry.js";
 /** Heartbeats lost at random: until a living node is falsely declared dead, and from a crash to its declaration. */
@@ -44,28 +49,11 @@ export {
 /** Static majority: how many votes it takes, and the probability that a majority is alive. */
 export { majority, majorityAlive } from "./cluster/quorum/majority.js";
 export type { ClusterSpec } from "./cluster/spec.js";
-export type { HistoryOptions } from "./imports/outages/options.js";
-export type { ImportedSlo } from "./imports/slo/select.js";
-export type { Law } from "./kernel/law.js";
+export type { HistoryOptions } from "./importers/outages/options.js";
+export type { ImportedSlo } from "./importers/slo/select.js";
+export type { Problem } from "./input/diagnostics/problem.js";
+export type { Law } from "./kernel/distributions/law.js";
 export type { Declare, Model } from "./kernel/model.js";
-/** The commands. */
-export { check, compare, drill, plan, simulate, solve, stack, verify } from "./library/answers.js";
-/** For notebooks and programs that show what they found: charts, tables, words. */
-export { type Answer, charts, draw, type Picture } from "./library/charts.js";
-/** What a cluster's own files describe, and what an expert would say of them. */
-export { type Files, importFiles, reviewFiles } from "./library/files.js";
-export { type Given, ScenarioError } from "./library/given.js";
-/** What a history of outages shows. */
-export { compareWithHistory, fit } from "./library/history.js";
-export { inWords, type Row, rows, table } from "./library/notebook.js";
-export { PLATFORMS, type Protocol } from "./library/platforms.js";
-/** The target and window in Sloth, Pyrra and OpenSLO files. */
-export { importSlo } from "./library/slo.js";
-export type { Problem } from "./notation/document/problem.js";
-export type { PlanResult } from "./planner/planResult.js";
-/** What each platform does between a fault and the service restored. */
-export type { FaultKind } from "./platforms/protocol.js";
-export type { Platform } from "./platforms/registry.js";
 /** The same on all cores, to be awaited. */
 export {
   type Computing,
@@ -76,9 +64,21 @@ export {
   solveAsync,
   stackAsync,
   verifyAsync,
-} from "./pool/twins.js";
-export { enumerate } from "./readings/enumerate/enumerate.js";
-export { steadyState } from "./readings/longRun/steadyState.js";
+} from "./parallel/twins.js";
+export type { PlanResult } from "./planner/planResult.js";
+/** What each platform does between a fault and the service restored. */
+export type { FaultKind } from "./platforms/protocol.js";
+export type { Platform } from "./platforms/registry.js";
 export type { Chart } from "./report/charts/chart.js";
+export type { Comparison, Difference } from "./results/comparison.js";
+export type { DrillResult } from "./results/drill.js";
+export type { AgainstHistory, Fit, HistoryForecast } from "./results/fit.js";
+export type { Cost, Estimate, Quantiles, Result } from "./results/result.js";
+export type { Imported, Review } from "./results/review.js";
+export type { SloFigures, SloResult } from "./results/slo.js";
+export type { StackResult } from "./results/stack.js";
+export type { Check } from "./results/verify.js";
 export type { Overrides } from "./scenario/overrides.js";
+export { enumerate } from "./solvers/markov/stateSpace/enumerate.js";
+export { steadyState } from "./solvers/markov/steadyState/steadyState.js";
 export { type Ask, DEFAULT_ASK } from "./study/method/ask.js";

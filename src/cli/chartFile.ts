@@ -1,7 +1,7 @@
-import { inputProblem } from "../library/inputProblems.js";
-import { painted, painter } from "../library/painted.js";
+import { inputProblem } from "../api/inputProblems.js";
+import { painted, painter } from "../api/painted.js";
 import type { Charts } from "../report/charts/chartsOf.js";
-import type { Theme } from "../report/charts/looks/theme.js";
+import type { Theme } from "../report/charts/style/theme.js";
 import { fileToWrite } from "./outputs/fileToWrite.js";
 import { writeWhole } from "./outputs/write.js";
 
@@ -37,14 +37,14 @@ async function drawn({ file, name, theme }: ChartFile, charts: Charts): Promise<
   const chart = charts.get(name ?? [...charts.keys()][0]!);
   if (!chart) throw inputProblem("--draw", `this answer has nothing for "${name}"`, [...charts.keys()].join(" or "));
   if (file.endsWith(".html")) {
-    const { chartsPage } = await import("../report/charts/looks/page.js");
+    const { chartsPage } = await import("../report/charts/style/page.js");
     return chartsPage(chart.title.text.join(" "), name === undefined ? charts : new Map([[name, chart]]));
   }
   if (file.endsWith(".json")) {
-    const { themed } = await import("../report/charts/looks/theme.js");
+    const { themed } = await import("../report/charts/style/theme.js");
     return `${JSON.stringify(themed(chart, theme), null, 2)}\n`;
   }
-  const { chartSvg } = await import("../report/charts/looks/svg.js");
+  const { chartSvg } = await import("../report/charts/style/svg.js");
   const svg = await chartSvg(chart, theme);
   return file.endsWith(".png") ? ((await painted(svg)) ?? needsPainter()) : svg;
 }

@@ -1,11 +1,11 @@
 import { closeSync, openSync, readdirSync, readFileSync, readSync, type Stats, statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { COMPILED, packageFolder } from "../library/catalogue.js";
-import { InputProblems, inputProblem } from "../library/inputProblems.js";
-import { nearest } from "../notation/document/nearest.js";
-import type { Problem } from "../notation/document/problem.js";
-import { readCatalogue } from "../notation/presets/presets.js";
-import { normalizeLineEnds, type Source, sourceOf } from "../notation/source/source.js";
+import { COMPILED, packageFolder } from "../api/catalogue.js";
+import { InputProblems, inputProblem } from "../api/inputProblems.js";
+import { nearest } from "../input/diagnostics/nearest.js";
+import type { Problem } from "../input/diagnostics/problem.js";
+import { readCatalogue } from "../input/presets/presets.js";
+import { normalizeLineEnds, type Source, sourceOf } from "../input/source/source.js";
 import { writeWhole } from "./outputs/write.js";
 
 /** Reads and checks `models/` and keeps what it found for `loadCatalogue`: a step of the build. */

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
-import { mentionsSloFormat } from "../imports/slo/recognize.js";
-import { loadCatalogue } from "../library/catalogue.js";
-import { inputProblem } from "../library/inputProblems.js";
+import { loadCatalogue } from "../api/catalogue.js";
+import { inputProblem } from "../api/inputProblems.js";
+import { mentionsSloFormat } from "../importers/slo/recognize.js";
 import { hasTelltaleKey, resemblesScenario } from "../scenario/recognize.js";
 import { readSource } from "./files.js";
 import { textsOf } from "./flags/given.js";
@@ -16,7 +16,7 @@ export async function isForeign(file: string): Promise<boolean> {
   const source = readSource(file);
   if (hasTelltaleKey(source.text)) return false;
   if (mentionsSloFormat(source.text)) return true;
-  const { formatOf } = await import("../imports/system.js");
+  const { formatOf } = await import("../importers/system.js");
   return formatOf(source) !== undefined || !resemblesScenario(source.text, file, loadCatalogue());
 }
 

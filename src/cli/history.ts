@@ -1,10 +1,10 @@
-import type { Result } from "../answers/result.js";
-import type { StackResult } from "../answers/stack.js";
-import type { HistoryOptions } from "../imports/outages/options.js";
-import { InputProblems } from "../library/inputProblems.js";
-import type { Source } from "../notation/source/source.js";
-import { DAY } from "../notation/units/period.js";
+import { InputProblems } from "../api/inputProblems.js";
+import type { HistoryOptions } from "../importers/outages/options.js";
+import type { Source } from "../input/source/source.js";
+import { DAY } from "../input/units/period.js";
 import type { ServiceHours } from "../objectives/availability.js";
+import type { Result } from "../results/result.js";
+import type { StackResult } from "../results/stack.js";
 import type { Scenario } from "../scenario/scenario.js";
 import { addHistory } from "../study/history/against.js";
 import { type Observed, observedIn } from "../study/history/observed.js";

@@ -1,17 +1,17 @@
 import yargs, { type Argv } from "yargs";
+import { InputProblems, inputProblem } from "../api/inputProblems.js";
+import { nearest } from "../input/diagnostics/nearest.js";
+import { printable } from "../input/diagnostics/printable.js";
+import { formatProblem, quote } from "../input/diagnostics/problem.js";
 import { TooMuch } from "../kernel/tooMuch.js";
-import { InputProblems, inputProblem } from "../library/inputProblems.js";
-import { nearest } from "../notation/document/nearest.js";
-import { printable } from "../notation/document/printable.js";
-import { formatProblem, quote } from "../notation/document/problem.js";
-import { quoted } from "../report/words/groundsText.js";
-import { answering, wordsOfCall } from "./computing/call.js";
-import { pooled } from "./computing/pooled.js";
+import { quoted } from "../report/format/groundsText.js";
 import { forgetFiles, placedRight, STDIN } from "./files.js";
 import { knownFlags } from "./flags/given.js";
 import { withPoolFlags } from "./flags/poolFlags.js";
 import { furtherFiles, takeForeign } from "./foreign.js";
 import type { About } from "./imported.js";
+import { answering, wordsOfCall } from "./parallel/call.js";
+import { pooled } from "./parallel/pooled.js";
 import { resolveSloFiles } from "./sloFiles.js";
 import { Exit } from "./terminal/exit.js";
 import { flagsMeant, InOtherWords, requireOnce, withDesignNamed, withShortDashes } from "./terminal/meant.js";
@@ -130,7 +130,7 @@ async function obey(words: readonly string[], queue: string | undefined): Promis
       for (const text of understood) (isForPrograms ? process.stderr : process.stdout).write(text);
       const whole = () => handler(meant);
       const work = isShard
-        ? async () => (await import("./computing/shard.js")).doShard(meant, understood, whole)
+        ? async () => (await import("./parallel/shard.js")).doShard(meant, understood, whole)
         : whole;
       exit = await (isLong ? pooled(meant, { run: work, read: () => asked?.(meant) }) : work());
     });

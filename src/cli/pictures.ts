@@ -1,14 +1,14 @@
 import { createHash } from "node:crypto";
-import { printableAnswer } from "../notation/document/printable.js";
+import { printableAnswer } from "../input/diagnostics/printable.js";
 import type { Charts } from "../report/charts/chartsOf.js";
-import type { Made, Report } from "../report/page/report.js";
-import { quoted } from "../report/words/groundsText.js";
+import { quoted } from "../report/format/groundsText.js";
+import type { Made, Report } from "../report/html/report.js";
 import { type ChartFile, chartAsked, writeChart } from "./chartFile.js";
-import { wordsOfCall } from "./computing/call.js";
 import { readText } from "./files.js";
 import { writeEach } from "./outputs/conclude.js";
 import { fileToWrite } from "./outputs/fileToWrite.js";
 import { writeWhole } from "./outputs/write.js";
+import { wordsOfCall } from "./parallel/call.js";
 import type { REPORTS } from "./reports.js";
 import { version } from "./version.js";
 
@@ -42,7 +42,7 @@ export async function writePictures<Kind extends keyof Reports>(
   if (!chart && !report) return;
   const [{ REPORTS }, { reportHtml }] = await Promise.all([
     import("./reports.js"),
-    import("../report/page/reportHtml.js"),
+    import("../report/html/reportHtml.js"),
   ]);
   const way = REPORTS[kind] as Way<typeof answer>;
   const shown = printableAnswer(answer);

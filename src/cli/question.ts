@@ -1,16 +1,16 @@
-import { loadCatalogue } from "../library/catalogue.js";
-import { inputProblem, problemsIn } from "../library/inputProblems.js";
-import { questionIn, stackIn } from "../library/question.js";
-import { understood, varied } from "../library/varied.js";
-import type { Problem } from "../notation/document/problem.js";
+import { loadCatalogue } from "../api/catalogue.js";
+import { inputProblem, problemsIn } from "../api/inputProblems.js";
+import { questionIn, stackIn } from "../api/question.js";
+import { understood, varied } from "../api/varied.js";
+import type { Problem } from "../input/diagnostics/problem.js";
 import { readDocument } from "../scenario/document.js";
 import type { Overrides } from "../scenario/overrides.js";
 import { readScenario } from "../scenario/readScenario.js";
 import type { Question } from "../study/answer.js";
 import type { Varied } from "../study/inputUncertainty.js";
 import type { StackQuestion } from "../study/stack/stackQuestion.js";
-import { wordsOfCall } from "./computing/call.js";
 import { readText } from "./files.js";
+import { wordsOfCall } from "./parallel/call.js";
 import { printInputWarnings } from "./terminal/warn.js";
 
 /** The scenario of a file, of flags alone, or of both. @throws InputProblems with everything that is wrong. */

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
-import { inputProblem } from "../library/inputProblems.js";
-import { printable } from "../notation/document/printable.js";
+import { inputProblem } from "../api/inputProblems.js";
+import { printable } from "../input/diagnostics/printable.js";
 import { type Circumstances, type HistoryLine, readHistory } from "../report/drill/evidence.js";
 import type { Overrides } from "../scenario/overrides.js";
 import { readText } from "./files.js";

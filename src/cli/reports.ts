@@ -1,5 +1,3 @@
-import { capacityReport } from "../planner/capacity/capacityReport.js";
-import { planReport } from "../planner/planReport.js";
 import {
   chartsOfCapacity,
   chartsOfComparison,
@@ -10,8 +8,10 @@ import {
   chartsOfSweep,
 } from "../report/charts/chartsOf.js";
 import { comparisonReport } from "../report/comparison.js";
-import { drillReport } from "../report/page/drillReport.js";
-import { resultReport } from "../report/page/resultReport.js";
+import { drillReport } from "../report/html/drillReport.js";
+import { resultReport } from "../report/html/resultReport.js";
+import { capacityReport } from "../report/plan/capacityReport.js";
+import { planReport } from "../report/plan/planReport.js";
 import { withSloReport } from "../report/slo.js";
 import { stackReport } from "../report/stack.js";
 import { sweepReport } from "../report/sweep.js";

@@ -1,13 +1,13 @@
 import { existsSync } from "node:fs";
-import type { SloFile } from "../imports/slo/definitions.js";
-import { mentionsSloFormat } from "../imports/slo/recognize.js";
-import type { ImportedSlo } from "../imports/slo/select.js";
-import { InputProblems, inputProblem } from "../library/inputProblems.js";
-import { printable } from "../notation/document/printable.js";
-import { Unreadable } from "../notation/source/source.js";
-import { parseAvailability } from "../notation/units/timeShare.js";
-import { quoted } from "../report/words/groundsText.js";
-import { wrapped } from "../report/words/layout.js";
+import { InputProblems, inputProblem } from "../api/inputProblems.js";
+import type { SloFile } from "../importers/slo/definitions.js";
+import { mentionsSloFormat } from "../importers/slo/recognize.js";
+import type { ImportedSlo } from "../importers/slo/select.js";
+import { printable } from "../input/diagnostics/printable.js";
+import { Unreadable } from "../input/source/source.js";
+import { parseAvailability } from "../input/units/timeShare.js";
+import { quoted } from "../report/format/groundsText.js";
+import { wrapped } from "../report/format/layout.js";
 import { hasTelltaleKey } from "../scenario/recognize.js";
 import { readSource, STDIN } from "./files.js";
 import { textsOf } from "./flags/given.js";
@@ -19,7 +19,7 @@ type Flags = Readonly<Record<string, unknown>>;
 export async function readSloFile(file: string): Promise<SloFile | undefined> {
   const source = readSource(file);
   if (!mentionsSloFormat(source.text) || hasTelltaleKey(source.text)) return undefined;
-  const { findSlos } = await import("../imports/slo/definitions.js");
+  const { findSlos } = await import("../importers/slo/definitions.js");
   try {
     return findSlos(source);
   } catch (error) {
@@ -108,7 +108,7 @@ function withoutFiles(flags: Flags, named: readonly string[], removed: readonly 
 }
 
 async function select(files: readonly SloFile[], name: string | undefined): Promise<ImportedSlo | { none: string }> {
-  const { selectSlo } = await import("../imports/slo/select.js");
+  const { selectSlo } = await import("../importers/slo/select.js");
   const definitions = files.flatMap((file) => file.definitions);
   const selection = selectSlo(definitions, name, "--slo-name");
   if ("problems" in selection) throw new InputProblems(selection.problems);

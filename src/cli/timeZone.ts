@@ -1,5 +1,5 @@
-import { findFixedZone, parseOffset, type TimeZone } from "../notation/dates/timeZone.js";
-import { DAY } from "../notation/units/period.js";
+import { findFixedZone, parseOffset, type TimeZone } from "../input/dates/timeZone.js";
+import { DAY } from "../input/units/period.js";
 
 /**
  * Finds a time zone by its IANA name (`Europe/Berlin`) or as a fixed offset; undefined where there is none. The rules of named zones come

@@ -1,5 +1,5 @@
-import { partitionsOf } from "./drill/divisions.js";
-import { type Experiment, SUSPICION } from "./drill/strike.js";
+import { partitionsOf } from "./faultInjection/divisions.js";
+import { type Experiment, SUSPICION } from "./faultInjection/strike.js";
 import { type ClusterModel, clusterModel } from "./model.js";
 import type { Plant } from "./plant.js";
 

@@ -1,6 +1,6 @@
-import type { Law } from "../kernel/law.js";
+import type { Law } from "../kernel/distributions/law.js";
 import type { DisruptionSpec } from "./disruption/disruptionSpec.js";
-import type { Experiment } from "./drill/strike.js";
+import type { Experiment } from "./faultInjection/strike.js";
 import type { NodeWork } from "./maintenance/maintenanceSpec.js";
 import type { MembershipPlan } from "./membership/membershipPlan.js";
 import type { ClusterSpec } from "./spec.js";

@@ -1,8 +1,8 @@
 import type { z } from "zod";
-import type { Law } from "../kernel/law.js";
-import type { Finding } from "../notation/document/problem.js";
-import type { LawNotation } from "../notation/laws/lawNotation.js";
-import type { Defaults } from "../notation/presets/defaults.js";
+import type { Finding } from "../input/diagnostics/problem.js";
+import type { LawNotation } from "../input/distributions/lawNotation.js";
+import type { Defaults } from "../input/presets/defaults.js";
+import type { Law } from "../kernel/distributions/law.js";
 import type { Watching } from "./detectors/suspicionCycle.js";
 import type { RepairSpec } from "./node/repairSpec.js";
 import type { Designs } from "./traits.js";

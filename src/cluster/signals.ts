@@ -1,5 +1,5 @@
 import type { Pulse } from "../kernel/assembly/assemble.js";
-import type { Law } from "../kernel/law.js";
+import type { Law } from "../kernel/distributions/law.js";
 import type { FaultId, NodeId, OriginId, SlotId } from "./ids.js";
 import type { Poll } from "./membership/votes/votes.js";
 import type { Sides } from "./network/partitions.js";

@@ -1,4 +1,4 @@
-import type { Law } from "../kernel/law.js";
+import type { Law } from "../kernel/distributions/law.js";
 import type { DisruptionClass } from "./disruption/disruptionClass.js";
 import type { EvictionRule } from "./failover/evictionRule.js";
 import type { PartitionHandling } from "./membership/isolation/partitionHandling.js";

@@ -1,12 +1,12 @@
 import type { Wiring } from "../kernel/assembly/part.js";
 import type { ClusterPart } from "./clusterPart.js";
-import { heartbeats } from "./drill/heartbeats.js";
-import { lanes } from "./drill/lanes.js";
-import { strikes } from "./drill/strikes.js";
 import { evictions } from "./failover/evictions.js";
 import { oneMind } from "./failover/oneMind.js";
 import { spares } from "./failover/spares.js";
 import { takeover } from "./failover/takeover.js";
+import { heartbeats } from "./faultInjection/heartbeats.js";
+import { lanes } from "./faultInjection/lanes.js";
+import { strikes } from "./faultInjection/strikes.js";
 import { maintenance } from "./maintenance/maintenance.js";
 import { partitions } from "./membership/contact/partitionFaults.js";
 import { suspicion } from "./membership/contact/suspicion.js";

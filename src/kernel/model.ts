@@ -1,4 +1,4 @@
-import type { Law } from "./law.js";
+import type { Law } from "./distributions/law.js";
 import type { Layout, World } from "./world.js";
 
 /**

@@ -1,4 +1,4 @@
-// A module that imports this one is portable: it runs as JavaScript, and is compiled to WebAssembly too. `readings/README.md` says what it
+// A module that imports this one is portable: it runs as JavaScript, and is compiled to WebAssembly too. `solvers/README.md` says what it
 // may contain. `build/portable.as.ts` is this file for WebAssembly.
 
 /** An integer of 32 bits; every `number` is a float of 64. */

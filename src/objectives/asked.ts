@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { block, share } from "../notation/document/fields.js";
+import { block, share } from "../input/document/fields.js";
 import { OBJECTIVES, type ObjectiveName } from "./registry.js";
 
 type Given<N extends ObjectiveName> = (typeof OBJECTIVES)[N] extends { readonly fields: infer Fields } ? Fields : never;

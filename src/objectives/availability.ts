@@ -1,9 +1,9 @@
 import { z } from "zod";
-import { complement, exactly } from "../kernel/estimators/estimates.js";
-import { availabilityShare, dayHours } from "../notation/document/fields.js";
-import { type DayHours, formatDayHours } from "../notation/units/dayHours.js";
-import { formatShare } from "../notation/units/share.js";
-import { share } from "../notation/words/numbers.js";
+import { availabilityShare, dayHours } from "../input/document/fields.js";
+import { share } from "../input/format/numbers.js";
+import { type DayHours, formatDayHours } from "../input/units/dayHours.js";
+import { formatShare } from "../input/units/share.js";
+import { complement, exactly } from "../kernel/statistics/estimates.js";
 import { bound } from "./bound.js";
 import { formatFewObservations, weighUnavailability } from "./evidence.js";
 import { type Answer, type Common, type Judged, type Known, NEAR, type Objective } from "./objective.js";

@@ -1,4 +1,4 @@
-import type { Interval } from "../kernel/estimators/interval.js";
+import type { Interval } from "../kernel/statistics/interval.js";
 import type { Answer, Figures, Held, Judged, Known, Miss } from "./objective.js";
 import type { Verdict } from "./results.js";
 import { atMost } from "./verdict.js";

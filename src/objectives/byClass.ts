@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { DISRUPTION_CLASSES, type DisruptionClass } from "../cluster/disruption/disruptionClass.js";
-import { block, duration } from "../notation/document/fields.js";
-import type { Finding } from "../notation/document/problem.js";
+import type { Finding } from "../input/diagnostics/problem.js";
+import { block, duration } from "../input/document/fields.js";
 
 /** An objective for every disruption, or one for each class; a class that is not stated is out of scope. Seconds. */
 export type AskedTime = number | TimesByClass;

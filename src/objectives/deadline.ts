@@ -1,6 +1,6 @@
 import type { ClusterSpec } from "../cluster/spec.js";
-import type { Interval } from "../kernel/estimators/interval.js";
-import { formatDuration } from "../notation/units/duration.js";
+import { formatDuration } from "../input/units/duration.js";
+import type { Interval } from "../kernel/statistics/interval.js";
 import { missOf } from "./bound.js";
 import { type Held, NEAR, type Objective } from "./objective.js";
 import { atLeast, ofAll, shareAsked } from "./verdict.js";

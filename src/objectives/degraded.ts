@@ -1,8 +1,8 @@
-import { exactly, times } from "../kernel/estimators/estimates.js";
-import type { Interval } from "../kernel/estimators/interval.js";
-import { timeShare } from "../notation/document/fields.js";
-import { formatDuration, YEAR } from "../notation/units/duration.js";
-import { duration } from "../notation/words/numbers.js";
+import { timeShare } from "../input/document/fields.js";
+import { duration } from "../input/format/numbers.js";
+import { formatDuration, YEAR } from "../input/units/duration.js";
+import { exactly, times } from "../kernel/statistics/estimates.js";
+import type { Interval } from "../kernel/statistics/interval.js";
 import { bound } from "./bound.js";
 import { NEAR, type Objective } from "./objective.js";
 

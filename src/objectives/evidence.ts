@@ -1,15 +1,15 @@
 import type { Warning } from "../cluster/section.js";
-import type { Interval } from "../kernel/estimators/interval.js";
+import { counted } from "../input/format/said.js";
+import type { Law } from "../kernel/distributions/law.js";
+import { exp, log } from "../kernel/math/maths.js";
+import { remembered } from "../kernel/remembered.js";
+import type { Interval } from "../kernel/statistics/interval.js";
 import {
   boundMeanFactor,
   boundShareFromBelow,
   findObservations,
   type Observations,
-} from "../kernel/estimators/observations.js";
-import type { Law } from "../kernel/law.js";
-import { exp, log } from "../kernel/maths.js";
-import { remembered } from "../kernel/remembered.js";
-import { counted } from "../notation/words/said.js";
+} from "../kernel/statistics/observations.js";
 import type { FewObservations, RpoResult, RtoResult, Verdict } from "./results.js";
 import { atLeast, atMost } from "./verdict.js";
 

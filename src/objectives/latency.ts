@@ -1,6 +1,6 @@
 import { reachOf } from "../cluster/replication/replicationSection.js";
-import { duration } from "../notation/document/fields.js";
-import { formatDuration } from "../notation/units/duration.js";
+import { duration } from "../input/document/fields.js";
+import { formatDuration } from "../input/units/duration.js";
 import { oneFigure } from "./bound.js";
 import type { Objective } from "./objective.js";
 

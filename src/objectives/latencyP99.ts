@@ -1,6 +1,6 @@
-import { duration } from "../notation/document/fields.js";
-import { formatDuration } from "../notation/units/duration.js";
-import { roundedUp } from "../notation/units/rounded.js";
+import { duration } from "../input/document/fields.js";
+import { formatDuration } from "../input/units/duration.js";
+import { roundedUp } from "../input/units/rounded.js";
 import { oneFigure } from "./bound.js";
 import type { Objective, Purchase } from "./objective.js";
 

@@ -1,5 +1,5 @@
-import { A_YEAR, DAY, flowIn, HOUR, periods } from "../notation/units/period.js";
-import { sum } from "../notation/words/numbers.js";
+import { sum } from "../input/format/numbers.js";
+import { A_YEAR, DAY, flowIn, HOUR, periods } from "../input/units/period.js";
 
 /** A time by which money is counted. */
 export interface Period {

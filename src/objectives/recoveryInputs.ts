@@ -3,10 +3,10 @@ import { classNumber, type DisruptionClass } from "../cluster/disruption/disrupt
 import { isClusterModel } from "../cluster/model.js";
 import { DISRUPTION_OF, holdsData, sitesWithNodes } from "../cluster/site/sitesSpec.js";
 import { hasRedundantMembers } from "../cluster/work/work.js";
-import { findObservations, type Observations } from "../kernel/estimators/observations.js";
-import type { Law } from "../kernel/law.js";
-import { exp } from "../kernel/maths.js";
+import type { Law } from "../kernel/distributions/law.js";
+import { exp } from "../kernel/math/maths.js";
 import type { Model } from "../kernel/model.js";
+import { findObservations, type Observations } from "../kernel/statistics/observations.js";
 import type { OneTime } from "./byClass.js";
 import type { Evidence } from "./evidence.js";
 import { classesIn } from "./verdict.js";

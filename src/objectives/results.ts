@@ -1,6 +1,6 @@
 import type { LossCause } from "../cluster/disruption/dataLoss.js";
 import type { DisruptionClass } from "../cluster/disruption/disruptionClass.js";
-import type { Interval } from "../kernel/estimators/interval.js";
+import type { Interval } from "../kernel/statistics/interval.js";
 
 export type Verdict = "met" | "missed" | "undecided";
 

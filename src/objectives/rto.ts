@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { exactly } from "../kernel/estimators/estimates.js";
-import { formatDuration } from "../notation/units/duration.js";
-import { share } from "../notation/words/numbers.js";
+import { share } from "../input/format/numbers.js";
+import { formatDuration } from "../input/units/duration.js";
+import { exactly } from "../kernel/statistics/estimates.js";
 import { missOf } from "./bound.js";
 import { type AskedTime, byClass, timesIn } from "./byClass.js";
 import { formatFewObservations } from "./evidence.js";

@@ -1,6 +1,6 @@
 import { classNumber, DISRUPTION_CLASSES, type DisruptionClass } from "../cluster/disruption/disruptionClass.js";
-import type { Interval } from "../kernel/estimators/interval.js";
-import { YEAR } from "../notation/units/duration.js";
+import { YEAR } from "../input/units/duration.js";
+import type { Interval } from "../kernel/statistics/interval.js";
 import { type AskedTime, classesOf, type OneTime, type TimesByClass } from "./byClass.js";
 import { type Evidence, weighShare } from "./evidence.js";
 import type { Answer, Common } from "./objective.js";

@@ -1,5 +1,5 @@
 import type { DisruptionClass } from "../cluster/disruption/disruptionClass.js";
-import { formatDuration } from "../notation/units/duration.js";
+import { formatDuration } from "../input/units/duration.js";
 import { formatFewObservations } from "./evidence.js";
 import { findStaleCopy, formatStaleCopy } from "./loss/schedule.js";
 import type { Held } from "./objective.js";

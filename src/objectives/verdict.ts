@@ -1,8 +1,8 @@
 import { DISRUPTION_CLASSES, type DisruptionClass } from "../cluster/disruption/disruptionClass.js";
 import { isClusterModel } from "../cluster/model.js";
-import type { Interval } from "../kernel/estimators/interval.js";
-import { exp } from "../kernel/maths.js";
+import { exp } from "../kernel/math/maths.js";
 import type { Model } from "../kernel/model.js";
+import type { Interval } from "../kernel/statistics/interval.js";
 import type { OneTime } from "./byClass.js";
 import type { Verdict } from "./results.js";
 

@@ -1,7 +1,7 @@
 import { BROUGHT_BY, type DisruptionClass } from "../cluster/disruption/disruptionClass.js";
-import type { Interval } from "../kernel/estimators/interval.js";
-import { formatDuration } from "../notation/units/duration.js";
-import { formatShare } from "../notation/units/share.js";
+import { formatDuration } from "../input/units/duration.js";
+import { formatShare } from "../input/units/share.js";
+import type { Interval } from "../kernel/statistics/interval.js";
 import type { AskedTime } from "./byClass.js";
 import { type OneTime, timesIn } from "./byClass.js";
 import type { Compliance } from "./verdict.js";

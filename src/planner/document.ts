@@ -1,4 +1,4 @@
-import { type PathPart, pathText } from "../notation/document/problem.js";
+import { type PathPart, pathText } from "../input/diagnostics/problem.js";
 /** What a scenario holds, by the names of its fields. */
 export type Document = Readonly<Record<string, unknown>>;
 

@@ -1,11 +1,11 @@
 import { ARCHITECTURES } from "../architectures/registry.js";
 import { doesOneJob } from "../cluster/traits.js";
-import type { Problem } from "../notation/document/problem.js";
-import type { Assumption } from "../notation/presets/assumption.js";
-import { YEAR } from "../notation/units/duration.js";
-import { barredBy } from "./market/barred.js";
-import { purchasesOf } from "./market/candidates.js";
-import { workersOf } from "./market/sizes.js";
+import type { Problem } from "../input/diagnostics/problem.js";
+import type { Assumption } from "../input/presets/assumption.js";
+import { YEAR } from "../input/units/duration.js";
+import { barredBy } from "./candidates/barred.js";
+import { purchasesOf } from "./candidates/candidates.js";
+import { workersOf } from "./candidates/sizes.js";
 import { type Asked, readQuestion } from "./question.js";
 
 const HOUR = 3600;

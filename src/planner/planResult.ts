@@ -1,11 +1,11 @@
-import type { EnvironmentSummary, Measures, NotCovered } from "../answers/planEnvironment.js";
-import type { Estimate, Insight, Method, Result } from "../answers/result.js";
-import type { Safeguards } from "../answers/safeguards.js";
 import type { Architecture } from "../architectures/architecture.js";
 import type { DisruptionClass } from "../cluster/disruption/disruptionClass.js";
 import type { Held } from "../objectives/objective.js";
 import type { ObjectiveName } from "../objectives/registry.js";
 import type { Verdict } from "../objectives/results.js";
+import type { EnvironmentSummary, Measures, NotCovered } from "../results/planEnvironment.js";
+import type { Estimate, Insight, Method, Result } from "../results/result.js";
+import type { Safeguards } from "../results/safeguards.js";
 import type { Safeguard } from "../scenario/prices/safeguardsSchema.js";
 
 /** A purchase by name: replay one copy of it with `run --arch … --nodes … --repair-contract …`. */

@@ -1,9 +1,9 @@
 import type { LoadSpec } from "../cluster/spec.js";
-import { deterministic } from "../kernel/laws/deterministic.js";
-import type { Finding, Problem } from "../notation/document/problem.js";
-import type { Assumption } from "../notation/presets/assumption.js";
-import type { Catalogue } from "../notation/presets/presets.js";
-import { formatDuration } from "../notation/units/duration.js";
+import type { Finding, Problem } from "../input/diagnostics/problem.js";
+import type { Assumption } from "../input/presets/assumption.js";
+import type { Catalogue } from "../input/presets/presets.js";
+import { formatDuration } from "../input/units/duration.js";
+import { deterministic } from "../kernel/distributions/deterministic.js";
 import { readDocument } from "../scenario/document.js";
 import { type Overrides, overlaid } from "../scenario/overrides.js";
 import { busiest, curveOf, type DemandCurve } from "../scenario/prices/demand.js";

@@ -1,11 +1,11 @@
+import { whoDecides } from "./candidates/variants/arbiters.js";
+import { howOftenSaved } from "./candidates/variants/checkpoints.js";
+import { howCopied } from "./candidates/variants/copies.js";
+import { whereNodesStand } from "./candidates/variants/places.js";
+import { onWhichPlatform } from "./candidates/variants/platforms.js";
+import { whatIsRestarted } from "./candidates/variants/restarts.js";
+import type { Varied } from "./candidates/variants/way.js";
 import { SETTINGS } from "./settings/settings.js";
-import { whoDecides } from "./ways/arbiters.js";
-import { howOftenSaved } from "./ways/checkpoints.js";
-import { howCopied } from "./ways/copies.js";
-import { whereNodesStand } from "./ways/places.js";
-import { onWhichPlatform } from "./ways/platforms.js";
-import { whatIsRestarted } from "./ways/restarts.js";
-import type { Varied } from "./ways/way.js";
 
 /** Everything that a plan varies, for the docs: what is bought, how one has it, and what is set on it. */
 export const VARIED: readonly Varied[] = [

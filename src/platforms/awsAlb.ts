@@ -1,14 +1,14 @@
 import { z } from "zod";
 import { checksFailed } from "../cluster/detectors/checks.js";
-import { deterministic } from "../kernel/laws/deterministic.js";
-import { uniform } from "../kernel/laws/uniform.js";
-import { block, count, duration } from "../notation/document/fields.js";
-import { span } from "../notation/laws/lawNotation.js";
-import { anyDisk, DISK_FAULTS } from "./incident/disk.js";
-import { inSteps } from "./incident/steps.js";
+import { span } from "../input/distributions/lawNotation.js";
+import { block, count, duration } from "../input/document/fields.js";
+import { deterministic } from "../kernel/distributions/deterministic.js";
+import { uniform } from "../kernel/distributions/uniform.js";
 import { platform } from "./platform.js";
-import { inS } from "./settings/fields.js";
-import { between, rounded, rulesFrom, type SettingRule } from "./settings/settingRule.js";
+import { anyDisk, DISK_FAULTS } from "./shared/incident/disk.js";
+import { inSteps } from "./shared/incident/steps.js";
+import { inS } from "./shared/settings/fields.js";
+import { between, rounded, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
 
 const settings = block({
   interval: inS.span.describe("HealthCheckIntervalSeconds: {default}."),

@@ -1,12 +1,12 @@
 import type { z } from "zod";
 import { phiTimeout } from "../cluster/detectors/phiAccrual.js";
-import { deterministic } from "../kernel/laws/deterministic.js";
-import { block, positive } from "../notation/document/fields.js";
-import { span } from "../notation/laws/lawNotation.js";
-import { anyDisk } from "./incident/disk.js";
-import { inSteps, type Step, silence } from "./incident/steps.js";
+import { span } from "../input/distributions/lawNotation.js";
+import { block, positive } from "../input/document/fields.js";
+import { deterministic } from "../kernel/distributions/deterministic.js";
 import { platform } from "./platform.js";
-import { between, only, rulesFrom } from "./settings/settingRule.js";
+import { anyDisk } from "./shared/incident/disk.js";
+import { inSteps, type Step, silence } from "./shared/incident/steps.js";
+import { between, only, rulesFrom } from "./shared/settings/settingRule.js";
 
 const settings = block({
   threshold: positive.max(100).describe("phi_convict_threshold."),

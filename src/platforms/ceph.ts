@@ -1,20 +1,20 @@
 import { z } from "zod";
-import type { Law } from "../kernel/law.js";
-import { deterministic } from "../kernel/laws/deterministic.js";
-import { immediate } from "../kernel/laws/immediate.js";
-import { mixture } from "../kernel/laws/made/mixture.js";
-import { inTurn } from "../kernel/laws/made/sum.js";
-import { uniform } from "../kernel/laws/uniform.js";
-import { block, count } from "../notation/document/fields.js";
-import { requireCoordinator } from "./incident/coordinator.js";
-import { anyDisk } from "./incident/disk.js";
-import { inTime } from "./incident/endingAfter.js";
-import { firstToEnd, nthToEnd } from "./incident/race.js";
-import { inSteps, type Step } from "./incident/steps.js";
+import { block, count } from "../input/document/fields.js";
+import { mixture } from "../kernel/distributions/composite/mixture.js";
+import { inTurn } from "../kernel/distributions/composite/sum.js";
+import { deterministic } from "../kernel/distributions/deterministic.js";
+import { immediate } from "../kernel/distributions/immediate.js";
+import type { Law } from "../kernel/distributions/law.js";
+import { uniform } from "../kernel/distributions/uniform.js";
 import { platform } from "./platform.js";
 import { type FaultKind, isSilent } from "./protocol.js";
-import { inS } from "./settings/fields.js";
-import { atLeast, between, rounded, rulesFrom, type SettingRule } from "./settings/settingRule.js";
+import { requireCoordinator } from "./shared/incident/coordinator.js";
+import { anyDisk } from "./shared/incident/disk.js";
+import { inTime } from "./shared/incident/endingAfter.js";
+import { firstToEnd, nthToEnd } from "./shared/incident/race.js";
+import { inSteps, type Step } from "./shared/incident/steps.js";
+import { inS } from "./shared/settings/fields.js";
+import { atLeast, between, rounded, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
 
 const settings = block({
   struck: z.enum(["osd", "monitor"]).describe("What is lost: an OSD, or the monitor that leads."),

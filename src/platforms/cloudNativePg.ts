@@ -1,24 +1,24 @@
 import { z } from "zod";
-import type { Law } from "../kernel/law.js";
-import { deterministic } from "../kernel/laws/deterministic.js";
-import { immediate } from "../kernel/laws/immediate.js";
-import { inTurn } from "../kernel/laws/made/sum.js";
-import { uniform } from "../kernel/laws/uniform.js";
+import { span } from "../input/distributions/lawNotation.js";
+import { block, count, duration } from "../input/document/fields.js";
+import { inTurn } from "../kernel/distributions/composite/sum.js";
+import { deterministic } from "../kernel/distributions/deterministic.js";
+import { immediate } from "../kernel/distributions/immediate.js";
+import type { Law } from "../kernel/distributions/law.js";
+import { uniform } from "../kernel/distributions/uniform.js";
 import type { Model } from "../kernel/model.js";
-import { block, count, duration } from "../notation/document/fields.js";
-import { span } from "../notation/laws/lawNotation.js";
-import type { Absence } from "./incident/absences.js";
-import { requireCoordinator } from "./incident/coordinator.js";
-import { cutShort } from "./incident/cutShort.js";
-import { endingAfter, inTime } from "./incident/endingAfter.js";
-import { inSteps, type Step, silence } from "./incident/steps.js";
-import { switchoverSetting } from "./incident/switchover.js";
 import { kubernetes } from "./kubernetes.js";
 import { platform } from "./platform.js";
 import { type FaultKind, isSilent } from "./protocol.js";
-import { inS } from "./settings/fields.js";
-import { rangeOf } from "./settings/range.js";
-import { atLeast, rounded, rulesFrom, type SettingRule } from "./settings/settingRule.js";
+import type { Absence } from "./shared/incident/absences.js";
+import { requireCoordinator } from "./shared/incident/coordinator.js";
+import { cutShort } from "./shared/incident/cutShort.js";
+import { endingAfter, inTime } from "./shared/incident/endingAfter.js";
+import { inSteps, type Step, silence } from "./shared/incident/steps.js";
+import { switchoverSetting } from "./shared/incident/switchover.js";
+import { inS } from "./shared/settings/fields.js";
+import { rangeOf } from "./shared/settings/range.js";
+import { atLeast, rounded, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
 
 const settings = block({
   gracePeriod: kubernetes.settings.shape.gracePeriod,

@@ -1,20 +1,20 @@
 import { z } from "zod";
-import type { Law } from "../kernel/law.js";
-import { deterministic } from "../kernel/laws/deterministic.js";
-import { sumOf } from "../kernel/laws/made/sum.js";
-import { uniform } from "../kernel/laws/uniform.js";
+import { span } from "../input/distributions/lawNotation.js";
+import { block, count, duration } from "../input/document/fields.js";
+import { sumOf } from "../kernel/distributions/composite/sum.js";
+import { deterministic } from "../kernel/distributions/deterministic.js";
+import type { Law } from "../kernel/distributions/law.js";
+import { uniform } from "../kernel/distributions/uniform.js";
 import type { Model } from "../kernel/model.js";
-import { block, count, duration } from "../notation/document/fields.js";
-import { span } from "../notation/laws/lawNotation.js";
-import { delayed } from "./incident/delayed.js";
-import { anyDisk } from "./incident/disk.js";
-import { firstToEnd, lastToEnd } from "./incident/race.js";
-import { inSteps, type Step } from "./incident/steps.js";
 import { platform } from "./platform.js";
-import { electorate, leadershipTransferred } from "./raft/leaderLost.js";
-import { evenTicks, type RaftRules } from "./raft/raftElection.js";
-import { raftIncident } from "./raft/raftModel.js";
-import { votingMembers } from "./settings/fields.js";
+import { delayed } from "./shared/incident/delayed.js";
+import { anyDisk } from "./shared/incident/disk.js";
+import { firstToEnd, lastToEnd } from "./shared/incident/race.js";
+import { inSteps, type Step } from "./shared/incident/steps.js";
+import { electorate, leadershipTransferred } from "./shared/raft/leaderLost.js";
+import { evenTicks, type RaftRules } from "./shared/raft/raftElection.js";
+import { raftIncident } from "./shared/raft/raftModel.js";
+import { votingMembers } from "./shared/settings/fields.js";
 
 const settings = block({
   replicas: votingMembers.describe("Voting replicas of a range, the leaseholder included."),

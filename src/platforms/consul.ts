@@ -1,19 +1,25 @@
 import { z } from "zod";
-import type { Law } from "../kernel/law.js";
-import { deterministic } from "../kernel/laws/deterministic.js";
-import { uniform } from "../kernel/laws/uniform.js";
-import { block, count, duration } from "../notation/document/fields.js";
-import { clientsWay } from "./clients/clientsWay.js";
-import { inSteps } from "./incident/steps.js";
+import { block, count, duration } from "../input/document/fields.js";
+import { deterministic } from "../kernel/distributions/deterministic.js";
+import type { Law } from "../kernel/distributions/law.js";
+import { uniform } from "../kernel/distributions/uniform.js";
 import { platform } from "./platform.js";
 import { type FaultKind, isSilent } from "./protocol.js";
-import { HASHICORP_DISK } from "./raft/hashicorpDisk.js";
-import { electorate, followersNamed, isCutOff, leadershipTransferred, unlessSteppedDown } from "./raft/leaderLost.js";
-import { evenTicks, type RaftRules } from "./raft/raftElection.js";
-import { raftIncident } from "./raft/raftModel.js";
-import { ticksOf } from "./raft/tickLaws.js";
-import { votingMembers } from "./settings/fields.js";
-import { between, rulesFrom, type SettingRule } from "./settings/settingRule.js";
+import { clientsWay } from "./shared/clients/clientsWay.js";
+import { inSteps } from "./shared/incident/steps.js";
+import { HASHICORP_DISK } from "./shared/raft/hashicorpDisk.js";
+import {
+  electorate,
+  followersNamed,
+  isCutOff,
+  leadershipTransferred,
+  unlessSteppedDown,
+} from "./shared/raft/leaderLost.js";
+import { evenTicks, type RaftRules } from "./shared/raft/raftElection.js";
+import { raftIncident } from "./shared/raft/raftModel.js";
+import { ticksOf } from "./shared/raft/tickLaws.js";
+import { votingMembers } from "./shared/settings/fields.js";
+import { between, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
 
 const settings = block({
   servers: votingMembers.describe("Voting servers, the leader included."),

@@ -1,14 +1,14 @@
 import { z } from "zod";
 import { checksFailed } from "../cluster/detectors/checks.js";
-import { deterministic } from "../kernel/laws/deterministic.js";
-import { immediate } from "../kernel/laws/immediate.js";
-import { uniform } from "../kernel/laws/uniform.js";
-import { block, count } from "../notation/document/fields.js";
-import { span } from "../notation/laws/lawNotation.js";
-import { inSteps, type Step } from "./incident/steps.js";
+import { span } from "../input/distributions/lawNotation.js";
+import { block, count } from "../input/document/fields.js";
+import { deterministic } from "../kernel/distributions/deterministic.js";
+import { immediate } from "../kernel/distributions/immediate.js";
+import { uniform } from "../kernel/distributions/uniform.js";
 import { platform } from "./platform.js";
 import { type FaultKind, isSilent } from "./protocol.js";
-import { atLeast, rulesFrom } from "./settings/settingRule.js";
+import { inSteps, type Step } from "./shared/incident/steps.js";
+import { atLeast, rulesFrom } from "./shared/settings/settingRule.js";
 
 const settings = block({
   struck: z.enum(["master", "data"]).describe("The node with the primary shard; master: it is the elected master too."),

@@ -1,16 +1,22 @@
 import { z } from "zod";
-import { deterministic } from "../kernel/laws/deterministic.js";
-import { block, duration } from "../notation/document/fields.js";
-import { clientsWay } from "./clients/clientsWay.js";
-import { anyDisk } from "./incident/disk.js";
-import { inSteps } from "./incident/steps.js";
+import { block, duration } from "../input/document/fields.js";
+import { deterministic } from "../kernel/distributions/deterministic.js";
 import { platform } from "./platform.js";
 import { isSilent } from "./protocol.js";
-import { electorate, followersNamed, isCutOff, leadershipTransferred, unlessSteppedDown } from "./raft/leaderLost.js";
-import { evenTicks, type RaftRules } from "./raft/raftElection.js";
-import { raftIncident } from "./raft/raftModel.js";
-import { inMs, votingMembers } from "./settings/fields.js";
-import { atLeast, atMost, rounded, rulesFrom, type SettingRule } from "./settings/settingRule.js";
+import { clientsWay } from "./shared/clients/clientsWay.js";
+import { anyDisk } from "./shared/incident/disk.js";
+import { inSteps } from "./shared/incident/steps.js";
+import {
+  electorate,
+  followersNamed,
+  isCutOff,
+  leadershipTransferred,
+  unlessSteppedDown,
+} from "./shared/raft/leaderLost.js";
+import { evenTicks, type RaftRules } from "./shared/raft/raftElection.js";
+import { raftIncident } from "./shared/raft/raftModel.js";
+import { inMs, votingMembers } from "./shared/settings/fields.js";
+import { atLeast, atMost, rounded, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
 
 const settings = block({
   members: votingMembers.describe("Voting members, the leader included."),

@@ -1,12 +1,12 @@
 import type { z } from "zod";
-import { deterministic } from "../kernel/laws/deterministic.js";
-import { uniform } from "../kernel/laws/uniform.js";
-import { block } from "../notation/document/fields.js";
-import { span } from "../notation/laws/lawNotation.js";
-import { INNODB_DISK } from "./disks/innodb.js";
-import { inSteps, type Step } from "./incident/steps.js";
+import { span } from "../input/distributions/lawNotation.js";
+import { block } from "../input/document/fields.js";
+import { deterministic } from "../kernel/distributions/deterministic.js";
+import { uniform } from "../kernel/distributions/uniform.js";
 import { platform } from "./platform.js";
-import { atLeast, rulesFrom, type SettingRule } from "./settings/settingRule.js";
+import { INNODB_DISK } from "./shared/disks/innodb.js";
+import { inSteps, type Step } from "./shared/incident/steps.js";
+import { atLeast, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
 
 const settings = block({
   keepalive: span.describe("evs.keepalive_period: {default}."),

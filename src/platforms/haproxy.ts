@@ -1,13 +1,13 @@
 import { z } from "zod";
-import { deterministic } from "../kernel/laws/deterministic.js";
-import { uniform } from "../kernel/laws/uniform.js";
-import { block, count } from "../notation/document/fields.js";
-import { anyDisk } from "./incident/disk.js";
-import { inSteps, type Step } from "./incident/steps.js";
+import { block, count } from "../input/document/fields.js";
+import { deterministic } from "../kernel/distributions/deterministic.js";
+import { uniform } from "../kernel/distributions/uniform.js";
 import { platform } from "./platform.js";
 import type { FaultKind } from "./protocol.js";
-import { inMs } from "./settings/fields.js";
-import { atMost, rulesFrom, type SettingRule, takenUp } from "./settings/settingRule.js";
+import { anyDisk } from "./shared/incident/disk.js";
+import { inSteps, type Step } from "./shared/incident/steps.js";
+import { inMs } from "./shared/settings/fields.js";
+import { atMost, rulesFrom, type SettingRule, takenUp } from "./shared/settings/settingRule.js";
 
 const settings = block({
   inter: inMs.span.describe("inter: from the end of a check to the start of the next."),

@@ -1,15 +1,15 @@
 import type { z } from "zod";
-import { deterministic } from "../kernel/laws/deterministic.js";
-import { uniform } from "../kernel/laws/uniform.js";
-import { block } from "../notation/document/fields.js";
-import { span } from "../notation/laws/lawNotation.js";
-import { clientsWay } from "./clients/clientsWay.js";
-import { INNODB_DISK } from "./disks/innodb.js";
-import { inSteps } from "./incident/steps.js";
+import { span } from "../input/distributions/lawNotation.js";
+import { block } from "../input/document/fields.js";
+import { deterministic } from "../kernel/distributions/deterministic.js";
+import { uniform } from "../kernel/distributions/uniform.js";
 import { platform } from "./platform.js";
 import { isSilent } from "./protocol.js";
-import { inS } from "./settings/fields.js";
-import { atMost, only, rounded, rulesFrom, type SettingRule } from "./settings/settingRule.js";
+import { clientsWay } from "./shared/clients/clientsWay.js";
+import { INNODB_DISK } from "./shared/disks/innodb.js";
+import { inSteps } from "./shared/incident/steps.js";
+import { inS } from "./shared/settings/fields.js";
+import { atMost, only, rounded, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
 
 const settings = block({
   unreachable: span.describe("Silence until a member is unreachable: {default}."),

@@ -1,19 +1,19 @@
 import { z } from "zod";
-import { deterministic } from "../kernel/laws/deterministic.js";
-import { immediate } from "../kernel/laws/immediate.js";
-import { uniform } from "../kernel/laws/uniform.js";
-import { block, count, duration } from "../notation/document/fields.js";
-import { AT_ONCE, clientsWay } from "./clients/clientsWay.js";
-import { requireCoordinator } from "./incident/coordinator.js";
-import { anyDisk } from "./incident/disk.js";
-import { inSteps, type Step } from "./incident/steps.js";
+import { block, count, duration } from "../input/document/fields.js";
+import { deterministic } from "../kernel/distributions/deterministic.js";
+import { immediate } from "../kernel/distributions/immediate.js";
+import { uniform } from "../kernel/distributions/uniform.js";
 import { platform } from "./platform.js";
 import { type FaultKind, isSilent } from "./protocol.js";
-import { electorate, followersNamed, isCutOff, leadershipTransferred } from "./raft/leaderLost.js";
-import { evenTicks, type RaftRules } from "./raft/raftElection.js";
-import { raftIncident } from "./raft/raftModel.js";
-import { inMs, votingMembers } from "./settings/fields.js";
-import { rounded, rulesFrom, type SettingRule } from "./settings/settingRule.js";
+import { AT_ONCE, clientsWay } from "./shared/clients/clientsWay.js";
+import { requireCoordinator } from "./shared/incident/coordinator.js";
+import { anyDisk } from "./shared/incident/disk.js";
+import { inSteps, type Step } from "./shared/incident/steps.js";
+import { electorate, followersNamed, isCutOff, leadershipTransferred } from "./shared/raft/leaderLost.js";
+import { evenTicks, type RaftRules } from "./shared/raft/raftElection.js";
+import { raftIncident } from "./shared/raft/raftModel.js";
+import { inMs, votingMembers } from "./shared/settings/fields.js";
+import { rounded, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
 
 const settings = block({
   version: z.literal([3, 4]).describe("Major version."),

@@ -1,14 +1,14 @@
 import { z } from "zod";
 import { checksFailed } from "../cluster/detectors/checks.js";
-import { deterministic } from "../kernel/laws/deterministic.js";
-import { uniform } from "../kernel/laws/uniform.js";
-import { block, count } from "../notation/document/fields.js";
-import { anyDisk } from "./incident/disk.js";
-import { inTime } from "./incident/endingAfter.js";
-import { inSteps, type Step } from "./incident/steps.js";
+import { block, count } from "../input/document/fields.js";
+import { deterministic } from "../kernel/distributions/deterministic.js";
+import { uniform } from "../kernel/distributions/uniform.js";
 import { platform } from "./platform.js";
-import { inS } from "./settings/fields.js";
-import { cut, rounded, rulesFrom, type SettingRule } from "./settings/settingRule.js";
+import { anyDisk } from "./shared/incident/disk.js";
+import { inTime } from "./shared/incident/endingAfter.js";
+import { inSteps, type Step } from "./shared/incident/steps.js";
+import { inS } from "./shared/settings/fields.js";
+import { cut, rounded, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
 
 const settings = block({
   version: z.literal([2, 3]).describe("vrrp_version."),

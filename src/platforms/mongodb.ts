@@ -1,16 +1,22 @@
 import type { z } from "zod";
-import { deterministic } from "../kernel/laws/deterministic.js";
-import { uniform } from "../kernel/laws/uniform.js";
-import { block, duration, share } from "../notation/document/fields.js";
-import { anyDisk } from "./incident/disk.js";
-import { inSteps } from "./incident/steps.js";
+import { block, duration, share } from "../input/document/fields.js";
+import { deterministic } from "../kernel/distributions/deterministic.js";
+import { uniform } from "../kernel/distributions/uniform.js";
 import { platform } from "./platform.js";
 import { isSilent } from "./protocol.js";
-import { electorate, followersNamed, isCutOff, leadershipTransferred, unlessSteppedDown } from "./raft/leaderLost.js";
-import { type Awaited, evenTicks, type RaftRules } from "./raft/raftElection.js";
-import { raftIncident } from "./raft/raftModel.js";
-import { inMs, inS, votingMembers } from "./settings/fields.js";
-import { atLeast, atMost, rounded, rulesFrom, type SettingRule } from "./settings/settingRule.js";
+import { anyDisk } from "./shared/incident/disk.js";
+import { inSteps } from "./shared/incident/steps.js";
+import {
+  electorate,
+  followersNamed,
+  isCutOff,
+  leadershipTransferred,
+  unlessSteppedDown,
+} from "./shared/raft/leaderLost.js";
+import { type Awaited, evenTicks, type RaftRules } from "./shared/raft/raftElection.js";
+import { raftIncident } from "./shared/raft/raftModel.js";
+import { inMs, inS, votingMembers } from "./shared/settings/fields.js";
+import { atLeast, atMost, rounded, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
 
 const settings = block({
   members: votingMembers.describe("Voting members, the primary included."),

@@ -1,16 +1,16 @@
 import type { z } from "zod";
-import { deterministic } from "../kernel/laws/deterministic.js";
-import { uniform } from "../kernel/laws/uniform.js";
-import { block, duration } from "../notation/document/fields.js";
-import { clientsWay } from "./clients/clientsWay.js";
-import { inSteps, type Step } from "./incident/steps.js";
+import { block, duration } from "../input/document/fields.js";
+import { deterministic } from "../kernel/distributions/deterministic.js";
+import { uniform } from "../kernel/distributions/uniform.js";
 import { platform } from "./platform.js";
 import { isSilent } from "./protocol.js";
-import { byTimers } from "./raft/byTimers.js";
-import { followersNamed, leadershipTransferred } from "./raft/leaderLost.js";
-import { raftIncident } from "./raft/raftModel.js";
-import { votingMembers } from "./settings/fields.js";
-import { atMost, rulesFrom } from "./settings/settingRule.js";
+import { clientsWay } from "./shared/clients/clientsWay.js";
+import { inSteps, type Step } from "./shared/incident/steps.js";
+import { byTimers } from "./shared/raft/byTimers.js";
+import { followersNamed, leadershipTransferred } from "./shared/raft/leaderLost.js";
+import { raftIncident } from "./shared/raft/raftModel.js";
+import { votingMembers } from "./shared/settings/fields.js";
+import { atMost, rulesFrom } from "./shared/settings/settingRule.js";
 
 const settings = block({
   replicas: votingMembers.describe("num_replicas of the stream, the leader included."),

@@ -1,13 +1,13 @@
 import { z } from "zod";
-import { deterministic } from "../kernel/laws/deterministic.js";
-import { erlang } from "../kernel/laws/gamma.js";
-import { block, workRate } from "../notation/document/fields.js";
-import { anyDisk } from "./incident/disk.js";
-import { inSteps } from "./incident/steps.js";
+import { block, workRate } from "../input/document/fields.js";
+import { deterministic } from "../kernel/distributions/deterministic.js";
+import { erlang } from "../kernel/distributions/gamma.js";
 import { platform } from "./platform.js";
 import type { FaultKind } from "./protocol.js";
-import { inS } from "./settings/fields.js";
-import { rounded, rulesFrom, type SettingRule } from "./settings/settingRule.js";
+import { anyDisk } from "./shared/incident/disk.js";
+import { inSteps } from "./shared/incident/steps.js";
+import { inS } from "./shared/settings/fields.js";
+import { rounded, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
 
 const settings = block({
   maxFails: z.int().min(0).max(1000).describe("max_fails; 0 = never unavailable."),

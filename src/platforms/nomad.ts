@@ -1,16 +1,16 @@
 import { z } from "zod";
-import type { Law } from "../kernel/law.js";
-import { deterministic } from "../kernel/laws/deterministic.js";
-import { immediate } from "../kernel/laws/immediate.js";
-import { mixture } from "../kernel/laws/made/mixture.js";
-import { uniform } from "../kernel/laws/uniform.js";
-import { block, count, duration, positive } from "../notation/document/fields.js";
-import { span } from "../notation/laws/lawNotation.js";
-import { requireCoordinator } from "./incident/coordinator.js";
-import { anyDisk } from "./incident/disk.js";
-import { inSteps, type Step } from "./incident/steps.js";
+import { span } from "../input/distributions/lawNotation.js";
+import { block, count, duration, positive } from "../input/document/fields.js";
+import { mixture } from "../kernel/distributions/composite/mixture.js";
+import { deterministic } from "../kernel/distributions/deterministic.js";
+import { immediate } from "../kernel/distributions/immediate.js";
+import type { Law } from "../kernel/distributions/law.js";
+import { uniform } from "../kernel/distributions/uniform.js";
 import { platform } from "./platform.js";
 import type { FaultKind } from "./protocol.js";
+import { requireCoordinator } from "./shared/incident/coordinator.js";
+import { anyDisk } from "./shared/incident/disk.js";
+import { inSteps, type Step } from "./shared/incident/steps.js";
 
 const settings = block({
   nodes: count.describe("Client nodes of the region; many of them send heartbeats less often."),

@@ -1,13 +1,13 @@
 import type { z } from "zod";
-import { deterministic } from "../kernel/laws/deterministic.js";
-import { block, count, duration } from "../notation/document/fields.js";
+import { block, count, duration } from "../input/document/fields.js";
+import { deterministic } from "../kernel/distributions/deterministic.js";
 import { hashicorpRaft } from "./consul.js";
 import { platform } from "./platform.js";
-import { HASHICORP_DISK } from "./raft/hashicorpDisk.js";
-import { followersNamed, isCutOff, unlessSteppedDown } from "./raft/leaderLost.js";
-import { raftIncident } from "./raft/raftModel.js";
-import { votingMembers } from "./settings/fields.js";
-import { between, rulesFrom } from "./settings/settingRule.js";
+import { HASHICORP_DISK } from "./shared/raft/hashicorpDisk.js";
+import { followersNamed, isCutOff, unlessSteppedDown } from "./shared/raft/leaderLost.js";
+import { raftIncident } from "./shared/raft/raftModel.js";
+import { votingMembers } from "./shared/settings/fields.js";
+import { between, rulesFrom } from "./shared/settings/settingRule.js";
 
 const settings = block({
   servers: votingMembers.describe("Voting servers, the leader included."),

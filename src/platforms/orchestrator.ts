@@ -1,20 +1,20 @@
 import { z } from "zod";
-import type { Law } from "../kernel/law.js";
-import { deterministic } from "../kernel/laws/deterministic.js";
-import { inTurn } from "../kernel/laws/made/sum.js";
-import { uniform } from "../kernel/laws/uniform.js";
-import { block, duration } from "../notation/document/fields.js";
-import { span } from "../notation/laws/lawNotation.js";
-import { INNODB_DISK } from "./disks/innodb.js";
-import { requireCoordinator } from "./incident/coordinator.js";
-import { lastToEnd } from "./incident/race.js";
-import { inSteps, type Step } from "./incident/steps.js";
-import { orderedFailover, switchoverSetting } from "./incident/switchover.js";
+import { span } from "../input/distributions/lawNotation.js";
+import { block, duration } from "../input/document/fields.js";
+import { inTurn } from "../kernel/distributions/composite/sum.js";
+import { deterministic } from "../kernel/distributions/deterministic.js";
+import type { Law } from "../kernel/distributions/law.js";
+import { uniform } from "../kernel/distributions/uniform.js";
 import { platform } from "./platform.js";
 import { type FaultKind, isSilent } from "./protocol.js";
-import { inS } from "./settings/fields.js";
-import { rangeOf } from "./settings/range.js";
-import { atLeast, rounded, rulesFrom, type SettingRule } from "./settings/settingRule.js";
+import { INNODB_DISK } from "./shared/disks/innodb.js";
+import { requireCoordinator } from "./shared/incident/coordinator.js";
+import { lastToEnd } from "./shared/incident/race.js";
+import { inSteps, type Step } from "./shared/incident/steps.js";
+import { orderedFailover, switchoverSetting } from "./shared/incident/switchover.js";
+import { inS } from "./shared/settings/fields.js";
+import { rangeOf } from "./shared/settings/range.js";
+import { atLeast, rounded, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
 
 const settings = block({
   poll: inS.span.describe("InstancePollSeconds: {default}."),

@@ -1,14 +1,14 @@
 import { z } from "zod";
 import { majority } from "../cluster/quorum/majority.js";
-import { deterministic } from "../kernel/laws/deterministic.js";
-import { immediate } from "../kernel/laws/immediate.js";
-import { uniform } from "../kernel/laws/uniform.js";
-import { block, duration } from "../notation/document/fields.js";
+import { block, duration } from "../input/document/fields.js";
+import { deterministic } from "../kernel/distributions/deterministic.js";
+import { immediate } from "../kernel/distributions/immediate.js";
+import { uniform } from "../kernel/distributions/uniform.js";
 import { corosync, newMembership } from "./corosync.js";
-import { inSteps, type Step } from "./incident/steps.js";
 import { platform } from "./platform.js";
-import { inS } from "./settings/fields.js";
-import { cut, rulesFrom, type SettingRule, within } from "./settings/settingRule.js";
+import { inSteps, type Step } from "./shared/incident/steps.js";
+import { inS } from "./shared/settings/fields.js";
+import { cut, rulesFrom, type SettingRule, within } from "./shared/settings/settingRule.js";
 
 const settings = block({
   ring: corosync.settings.describe("The Corosync ring below."),

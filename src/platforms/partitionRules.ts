@@ -1,7 +1,7 @@
 import { CUT_KINDS, type CutKind, type OldPrimary } from "../cluster/membership/isolation/partitionHandling.js";
 import type { FaultKind } from "./protocol.js";
 import type { Platform } from "./registry.js";
-import type { SettingsOf } from "./settings/defaults.js";
+import type { SettingsOf } from "./shared/settings/defaults.js";
 
 /** Who may serve on a platform when its nodes cannot all reach each other. How long it takes is in the platform's incident model. */
 export interface PartitionRules {

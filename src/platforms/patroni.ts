@@ -1,18 +1,18 @@
 import { z } from "zod";
-import { deterministic } from "../kernel/laws/deterministic.js";
-import { immediate } from "../kernel/laws/immediate.js";
-import { uniform } from "../kernel/laws/uniform.js";
-import { block, duration } from "../notation/document/fields.js";
-import { requireCoordinator } from "./incident/coordinator.js";
-import { type Lease, leaseOf } from "./incident/lease.js";
+import { block, duration } from "../input/document/fields.js";
+import { deterministic } from "../kernel/distributions/deterministic.js";
+import { immediate } from "../kernel/distributions/immediate.js";
+import { uniform } from "../kernel/distributions/uniform.js";
 import { type Agent, PROMOTION, RESTART } from "./patroni/agent.js";
 import { dcsCut } from "./patroni/dcsCut.js";
 import { retriesWith } from "./patroni/etcdRetries.js";
 import { isDemoted, type LeaseWorld, leaseLost } from "./patroni/leaseLost.js";
 import { leaderKey } from "./patroni/store.js";
 import { platform } from "./platform.js";
-import { inS, votingMembers } from "./settings/fields.js";
-import { atLeast, cut, rulesFrom, type SettingRule } from "./settings/settingRule.js";
+import { requireCoordinator } from "./shared/incident/coordinator.js";
+import { type Lease, leaseOf } from "./shared/incident/lease.js";
+import { inS, votingMembers } from "./shared/settings/fields.js";
+import { atLeast, cut, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
 
 const settings = block({
   store: z.enum(["etcd", "consul", "kubernetes", "zookeeper"]).describe("What keeps the leader key."),

@@ -1,18 +1,18 @@
 import type { z } from "zod";
-import type { Law } from "../kernel/law.js";
-import { deterministic } from "../kernel/laws/deterministic.js";
-import { immediate } from "../kernel/laws/immediate.js";
-import { uniform } from "../kernel/laws/uniform.js";
-import { block, count } from "../notation/document/fields.js";
-import { requireCoordinator } from "./incident/coordinator.js";
-import { cutShort } from "./incident/cutShort.js";
-import { lastToEnd } from "./incident/race.js";
-import { inSteps, type Step } from "./incident/steps.js";
-import { orderedFailover, switchoverSetting } from "./incident/switchover.js";
+import { block, count } from "../input/document/fields.js";
+import { deterministic } from "../kernel/distributions/deterministic.js";
+import { immediate } from "../kernel/distributions/immediate.js";
+import type { Law } from "../kernel/distributions/law.js";
+import { uniform } from "../kernel/distributions/uniform.js";
 import { platform } from "./platform.js";
 import { type FaultKind, isSilent } from "./protocol.js";
-import { inMs } from "./settings/fields.js";
-import { atLeast, atMost, rulesFrom, type SettingRule } from "./settings/settingRule.js";
+import { requireCoordinator } from "./shared/incident/coordinator.js";
+import { cutShort } from "./shared/incident/cutShort.js";
+import { lastToEnd } from "./shared/incident/race.js";
+import { inSteps, type Step } from "./shared/incident/steps.js";
+import { orderedFailover, switchoverSetting } from "./shared/incident/switchover.js";
+import { inMs } from "./shared/settings/fields.js";
+import { atLeast, atMost, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
 
 const settings = block({
   period: inMs.span.describe("pgautofailover.health_check_period: {default}."),

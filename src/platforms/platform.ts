@@ -1,13 +1,13 @@
 import type { z } from "zod";
 import type { Traits } from "../cluster/traits.js";
-import { immediate } from "../kernel/laws/immediate.js";
+import { immediate } from "../kernel/distributions/immediate.js";
 import type { World } from "../kernel/world.js";
-import { type DelayedWorld, delayed } from "./incident/delayed.js";
-import { DISK_FAULTS, type DiskReactions, isOfDisk } from "./incident/disk.js";
-import { endingAfter, inTime, type Returns } from "./incident/endingAfter.js";
-import { inSteps } from "./incident/steps.js";
 import type { FaultKind, Protocol } from "./protocol.js";
-import type { SettingRule } from "./settings/settingRule.js";
+import { type DelayedWorld, delayed } from "./shared/incident/delayed.js";
+import { DISK_FAULTS, type DiskReactions, isOfDisk } from "./shared/incident/disk.js";
+import { endingAfter, inTime, type Returns } from "./shared/incident/endingAfter.js";
+import { inSteps } from "./shared/incident/steps.js";
+import type { SettingRule } from "./shared/settings/settingRule.js";
 
 /**
  * A platform, as it declares itself: scenario, `--set`, schema, `hasim models`, docs and planner follow from this. What its settings

@@ -1,9 +1,9 @@
 import type { EvictionRule } from "../cluster/failover/evictionRule.js";
 import type { Model } from "../kernel/model.js";
-import type { HasClients } from "./clients/clientsSettings.js";
-import type { ClientsWay } from "./clients/clientsWay.js";
-import type { Absence } from "./incident/absences.js";
-import type { DiskFault } from "./incident/disk.js";
+import type { HasClients } from "./shared/clients/clientsSettings.js";
+import type { ClientsWay } from "./shared/clients/clientsWay.js";
+import type { Absence } from "./shared/incident/absences.js";
+import type { DiskFault } from "./shared/incident/disk.js";
 
 /**
  * What befalls the node that leads or serves. The host of a killed process stays up and refuses connections at once; a

@@ -1,16 +1,16 @@
 import { z } from "zod";
-import type { Law } from "../kernel/law.js";
-import { deterministic } from "../kernel/laws/deterministic.js";
-import { immediate } from "../kernel/laws/immediate.js";
-import { uniform } from "../kernel/laws/uniform.js";
-import { block, duration } from "../notation/document/fields.js";
-import { span } from "../notation/laws/lawNotation.js";
+import { span } from "../input/distributions/lawNotation.js";
+import { block, duration } from "../input/document/fields.js";
+import { deterministic } from "../kernel/distributions/deterministic.js";
+import { immediate } from "../kernel/distributions/immediate.js";
+import type { Law } from "../kernel/distributions/law.js";
+import { uniform } from "../kernel/distributions/uniform.js";
 import { ringSizeRule } from "./corosync.js";
-import { awaitingReturn } from "./incident/cutShort.js";
-import { anyDisk } from "./incident/disk.js";
-import { inSteps, type Step } from "./incident/steps.js";
 import { platform } from "./platform.js";
-import { rangeOf } from "./settings/range.js";
+import { awaitingReturn } from "./shared/incident/cutShort.js";
+import { anyDisk } from "./shared/incident/disk.js";
+import { inSteps, type Step } from "./shared/incident/steps.js";
+import { rangeOf } from "./shared/settings/range.js";
 
 const settings = block({
   nodes: z.int().min(2).describe("Votes in the cluster, a QDevice's included; two keep no quorum when one is lost."),

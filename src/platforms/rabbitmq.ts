@@ -1,18 +1,18 @@
 import type { z } from "zod";
-import type { Law } from "../kernel/law.js";
-import { deterministic } from "../kernel/laws/deterministic.js";
-import { immediate } from "../kernel/laws/immediate.js";
-import { inTurn } from "../kernel/laws/made/sum.js";
-import { uniform } from "../kernel/laws/uniform.js";
-import { block, duration } from "../notation/document/fields.js";
-import { clientsWay } from "./clients/clientsWay.js";
+import { block, duration } from "../input/document/fields.js";
+import { inTurn } from "../kernel/distributions/composite/sum.js";
+import { deterministic } from "../kernel/distributions/deterministic.js";
+import { immediate } from "../kernel/distributions/immediate.js";
+import type { Law } from "../kernel/distributions/law.js";
+import { uniform } from "../kernel/distributions/uniform.js";
 import { platform } from "./platform.js";
 import { type FaultKind, isSilent } from "./protocol.js";
-import { byTimers } from "./raft/byTimers.js";
-import { followersNamed } from "./raft/leaderLost.js";
-import { raftIncident } from "./raft/raftModel.js";
-import { inMs, votingMembers } from "./settings/fields.js";
-import { atLeast, rounded, rulesFrom } from "./settings/settingRule.js";
+import { clientsWay } from "./shared/clients/clientsWay.js";
+import { byTimers } from "./shared/raft/byTimers.js";
+import { followersNamed } from "./shared/raft/leaderLost.js";
+import { raftIncident } from "./shared/raft/raftModel.js";
+import { inMs, votingMembers } from "./shared/settings/fields.js";
+import { atLeast, rounded, rulesFrom } from "./shared/settings/settingRule.js";
 
 const settings = block({
   members: votingMembers.describe("Members of the quorum queue, the leader included."),

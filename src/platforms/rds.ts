@@ -1,16 +1,16 @@
 import type { z } from "zod";
-import type { Law } from "../kernel/law.js";
-import { deterministic } from "../kernel/laws/deterministic.js";
-import { uniform } from "../kernel/laws/uniform.js";
-import { block, duration } from "../notation/document/fields.js";
-import { span } from "../notation/laws/lawNotation.js";
-import { anyDisk, type DiskReactions } from "./incident/disk.js";
-import { inSteps, type Step } from "./incident/steps.js";
-import { orderedFailover } from "./incident/switchover.js";
+import { span } from "../input/distributions/lawNotation.js";
+import { block, duration } from "../input/document/fields.js";
+import { deterministic } from "../kernel/distributions/deterministic.js";
+import type { Law } from "../kernel/distributions/law.js";
+import { uniform } from "../kernel/distributions/uniform.js";
 import { type ClusterSoftware, platform } from "./platform.js";
 import type { FaultKind } from "./protocol.js";
-import { rangeOf } from "./settings/range.js";
-import { rulesFrom } from "./settings/settingRule.js";
+import { anyDisk, type DiskReactions } from "./shared/incident/disk.js";
+import { inSteps, type Step } from "./shared/incident/steps.js";
+import { orderedFailover } from "./shared/incident/switchover.js";
+import { rangeOf } from "./shared/settings/range.js";
+import { rulesFrom } from "./shared/settings/settingRule.js";
 
 const settings = block({
   from: duration.describe("A failover takes at least this."),

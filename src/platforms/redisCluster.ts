@@ -1,18 +1,18 @@
 import { z } from "zod";
 import { majority } from "../cluster/quorum/majority.js";
 import { Mark } from "../cluster/vocabulary.js";
-import { deterministic } from "../kernel/laws/deterministic.js";
-import { immediate } from "../kernel/laws/immediate.js";
-import { uniform } from "../kernel/laws/uniform.js";
+import { block, count, duration } from "../input/document/fields.js";
+import { deterministic } from "../kernel/distributions/deterministic.js";
+import { immediate } from "../kernel/distributions/immediate.js";
+import { uniform } from "../kernel/distributions/uniform.js";
 import type { Declare, Model } from "../kernel/model.js";
 import { fieldView, layOut, type World } from "../kernel/world.js";
-import { block, count, duration } from "../notation/document/fields.js";
-import { SLOW_APPEND } from "./disks/redis.js";
-import { anyDisk } from "./incident/disk.js";
-import { inTime } from "./incident/endingAfter.js";
 import { platform } from "./platform.js";
-import { inMs } from "./settings/fields.js";
-import { rounded, rulesFrom, type SettingRule } from "./settings/settingRule.js";
+import { SLOW_APPEND } from "./shared/disks/redis.js";
+import { anyDisk } from "./shared/incident/disk.js";
+import { inTime } from "./shared/incident/endingAfter.js";
+import { inMs } from "./shared/settings/fields.js";
+import { rounded, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
 
 const settings = block({
   masters: count.max(1000).describe("Masters, the lost ones included."),

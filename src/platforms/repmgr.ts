@@ -1,14 +1,14 @@
 import { z } from "zod";
-import { deterministic } from "../kernel/laws/deterministic.js";
-import { uniform } from "../kernel/laws/uniform.js";
-import { block } from "../notation/document/fields.js";
-import { anyDisk } from "./incident/disk.js";
-import { inSteps, type Step } from "./incident/steps.js";
-import { orderedFailover, switchoverSetting } from "./incident/switchover.js";
+import { block } from "../input/document/fields.js";
+import { deterministic } from "../kernel/distributions/deterministic.js";
+import { uniform } from "../kernel/distributions/uniform.js";
 import { platform } from "./platform.js";
 import { isSilent } from "./protocol.js";
-import { inS } from "./settings/fields.js";
-import { atLeast, rounded, rulesFrom, type SettingRule } from "./settings/settingRule.js";
+import { anyDisk } from "./shared/incident/disk.js";
+import { inSteps, type Step } from "./shared/incident/steps.js";
+import { orderedFailover, switchoverSetting } from "./shared/incident/switchover.js";
+import { inS } from "./shared/settings/fields.js";
+import { atLeast, rounded, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
 
 const settings = block({
   monitor: inS.span.describe("monitor_interval_secs: {default}."),

@@ -1,17 +1,17 @@
 import { z } from "zod";
 import { Mark } from "../cluster/vocabulary.js";
-import { uniform } from "../kernel/laws/uniform.js";
-import { block, duration } from "../notation/document/fields.js";
-import { clientsWay } from "./clients/clientsWay.js";
-import { SLOW_APPEND } from "./disks/redis.js";
-import { anyDisk } from "./incident/disk.js";
-import { inSteps } from "./incident/steps.js";
-import { orderedFailover, switchoverSetting } from "./incident/switchover.js";
+import { block, duration } from "../input/document/fields.js";
+import { uniform } from "../kernel/distributions/uniform.js";
 import { platform } from "./platform.js";
 import { isSilent } from "./protocol.js";
 import { watching } from "./sentinel/watching.js";
-import { inMs, votingMembers } from "./settings/fields.js";
-import { atLeast, cut, rulesFrom, type SettingRule } from "./settings/settingRule.js";
+import { clientsWay } from "./shared/clients/clientsWay.js";
+import { SLOW_APPEND } from "./shared/disks/redis.js";
+import { anyDisk } from "./shared/incident/disk.js";
+import { inSteps } from "./shared/incident/steps.js";
+import { orderedFailover, switchoverSetting } from "./shared/incident/switchover.js";
+import { inMs, votingMembers } from "./shared/settings/fields.js";
+import { atLeast, cut, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
 
 const settings = block({
   sentinels: votingMembers.describe("Sentinels that watch the master."),

@@ -1,17 +1,17 @@
 import { z } from "zod";
 import { Mark } from "../cluster/vocabulary.js";
-import { deterministic } from "../kernel/laws/deterministic.js";
-import { uniform } from "../kernel/laws/uniform.js";
-import { log } from "../kernel/maths.js";
+import { span } from "../input/distributions/lawNotation.js";
+import { block, count } from "../input/document/fields.js";
+import { deterministic } from "../kernel/distributions/deterministic.js";
+import { uniform } from "../kernel/distributions/uniform.js";
+import { log } from "../kernel/math/maths.js";
 import type { Declare, Model } from "../kernel/model.js";
 import { fieldView, layOut, type World } from "../kernel/world.js";
-import { block, count } from "../notation/document/fields.js";
-import { span } from "../notation/laws/lawNotation.js";
-import { anyDisk } from "./incident/disk.js";
-import { inSteps } from "./incident/steps.js";
 import { platform } from "./platform.js";
 import type { FaultKind } from "./protocol.js";
-import type { SettingRule } from "./settings/settingRule.js";
+import { anyDisk } from "./shared/incident/disk.js";
+import { inSteps } from "./shared/incident/steps.js";
+import type { SettingRule } from "./shared/settings/settingRule.js";
 
 const settings = block({
   members: count.max(1000).describe("Members of the gossip pool, the lost one included."),

@@ -1,16 +1,16 @@
 import { z } from "zod";
-import { deterministic } from "../kernel/laws/deterministic.js";
-import { uniform } from "../kernel/laws/uniform.js";
-import { block, count, duration } from "../notation/document/fields.js";
-import { span } from "../notation/laws/lawNotation.js";
-import { awaitingReturn, cutShort } from "./incident/cutShort.js";
-import { anyDisk } from "./incident/disk.js";
-import { firstToEnd } from "./incident/race.js";
-import { inSteps, type Step, stepsOf } from "./incident/steps.js";
+import { span } from "../input/distributions/lawNotation.js";
+import { block, count, duration } from "../input/document/fields.js";
+import { deterministic } from "../kernel/distributions/deterministic.js";
+import { uniform } from "../kernel/distributions/uniform.js";
 import { platform } from "./platform.js";
 import { isSilent } from "./protocol.js";
-import { inMs } from "./settings/fields.js";
-import { atLeast, atMost, rulesFrom, type SettingRule } from "./settings/settingRule.js";
+import { awaitingReturn, cutShort } from "./shared/incident/cutShort.js";
+import { anyDisk } from "./shared/incident/disk.js";
+import { firstToEnd } from "./shared/incident/race.js";
+import { inSteps, type Step, stepsOf } from "./shared/incident/steps.js";
+import { inMs } from "./shared/settings/fields.js";
+import { atLeast, atMost, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
 import { windows } from "./windows.js";
 
 const settings = block({

@@ -1,23 +1,23 @@
 import { z } from "zod";
-import type { Law } from "../kernel/law.js";
-import { deterministic } from "../kernel/laws/deterministic.js";
-import { immediate } from "../kernel/laws/immediate.js";
-import { uniform } from "../kernel/laws/uniform.js";
-import { block, count } from "../notation/document/fields.js";
+import { block, count } from "../input/document/fields.js";
+import { deterministic } from "../kernel/distributions/deterministic.js";
+import { immediate } from "../kernel/distributions/immediate.js";
+import type { Law } from "../kernel/distributions/law.js";
+import { uniform } from "../kernel/distributions/uniform.js";
 import { hashicorpRaft } from "./consul.js";
-import { anyDisk } from "./incident/disk.js";
-import { inTime } from "./incident/endingAfter.js";
-import { leaseOf } from "./incident/lease.js";
-import { firstToEnd } from "./incident/race.js";
-import { inSteps, type Step } from "./incident/steps.js";
 import { platform } from "./platform.js";
 import { type FaultKind, isSilent } from "./protocol.js";
-import { HASHICORP_DISK } from "./raft/hashicorpDisk.js";
-import { followersNamed, isCutOff, unlessSteppedDown } from "./raft/leaderLost.js";
-import type { Awaited } from "./raft/raftElection.js";
-import { raftIncident } from "./raft/raftModel.js";
-import { inS, votingMembers } from "./settings/fields.js";
-import { atMost, rulesFrom, type SettingRule } from "./settings/settingRule.js";
+import { anyDisk } from "./shared/incident/disk.js";
+import { inTime } from "./shared/incident/endingAfter.js";
+import { leaseOf } from "./shared/incident/lease.js";
+import { firstToEnd } from "./shared/incident/race.js";
+import { inSteps, type Step } from "./shared/incident/steps.js";
+import { HASHICORP_DISK } from "./shared/raft/hashicorpDisk.js";
+import { followersNamed, isCutOff, unlessSteppedDown } from "./shared/raft/leaderLost.js";
+import type { Awaited } from "./shared/raft/raftElection.js";
+import { raftIncident } from "./shared/raft/raftModel.js";
+import { inS, votingMembers } from "./shared/settings/fields.js";
+import { atMost, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
 
 const settings = block({
   storage: z.enum(["raft", "consul"]).describe("What keeps its data and says who is active; raft: integrated storage."),

@@ -1,14 +1,14 @@
 import { z } from "zod";
-import { deterministic } from "../kernel/laws/deterministic.js";
-import { uniform } from "../kernel/laws/uniform.js";
-import { block, duration } from "../notation/document/fields.js";
-import { span } from "../notation/laws/lawNotation.js";
-import { anyDisk } from "./incident/disk.js";
-import { inSteps, type Step } from "./incident/steps.js";
+import { span } from "../input/distributions/lawNotation.js";
+import { block, duration } from "../input/document/fields.js";
+import { deterministic } from "../kernel/distributions/deterministic.js";
+import { uniform } from "../kernel/distributions/uniform.js";
 import { platform } from "./platform.js";
 import type { FaultKind } from "./protocol.js";
-import { inS } from "./settings/fields.js";
-import { only, rounded, rulesFrom, type SettingRule } from "./settings/settingRule.js";
+import { anyDisk } from "./shared/incident/disk.js";
+import { inSteps, type Step } from "./shared/incident/steps.js";
+import { inS } from "./shared/settings/fields.js";
+import { only, rounded, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
 
 const settings = block({
   heartbeat: span.describe("Between heartbeats of a host: {default}."),

@@ -1,13 +1,13 @@
 import { z } from "zod";
-import { deterministic } from "../kernel/laws/deterministic.js";
-import { uniform } from "../kernel/laws/uniform.js";
-import { block, count, duration } from "../notation/document/fields.js";
-import { span } from "../notation/laws/lawNotation.js";
-import { inSteps, type Step } from "./incident/steps.js";
+import { span } from "../input/distributions/lawNotation.js";
+import { block, count, duration } from "../input/document/fields.js";
+import { deterministic } from "../kernel/distributions/deterministic.js";
+import { uniform } from "../kernel/distributions/uniform.js";
 import { platform } from "./platform.js";
 import type { FaultKind } from "./protocol.js";
-import { inMs, inS } from "./settings/fields.js";
-import { atLeast, between, rounded, rulesFrom, type SettingRule } from "./settings/settingRule.js";
+import { inSteps, type Step } from "./shared/incident/steps.js";
+import { inMs, inS } from "./shared/settings/fields.js";
+import { atLeast, between, rounded, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
 
 const settings = block({
   delay: inMs.span.describe("SameSubnetDelay: {default}."),

@@ -1,15 +1,15 @@
 import type { z } from "zod";
 import { majority } from "../cluster/quorum/majority.js";
-import { immediate } from "../kernel/laws/immediate.js";
-import { uniform } from "../kernel/laws/uniform.js";
+import { block, count } from "../input/document/fields.js";
+import { immediate } from "../kernel/distributions/immediate.js";
+import { uniform } from "../kernel/distributions/uniform.js";
 import type { Declare, Model } from "../kernel/model.js";
-import { block, count } from "../notation/document/fields.js";
-import { clientsWay } from "./clients/clientsWay.js";
-import { anyDisk } from "./incident/disk.js";
 import { platform } from "./platform.js";
 import { type FaultKind, isSilent } from "./protocol.js";
-import { inMs, votingMembers } from "./settings/fields.js";
-import { atLeast, rounded, rulesFrom, type SettingRule } from "./settings/settingRule.js";
+import { clientsWay } from "./shared/clients/clientsWay.js";
+import { anyDisk } from "./shared/incident/disk.js";
+import { inMs, votingMembers } from "./shared/settings/fields.js";
+import { atLeast, rounded, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
 import {
   connected,
   looks,

@@ -1,13 +1,10 @@
 import Table from "cli-table3";
-import type { Comparison, Difference, Purchase } from "../answers/comparison.js";
-import type { Result } from "../answers/result.js";
-import { downOf, judged, leastDown, ofAny, type Row, rowsOf, verdictOf, warningsOf } from "../answers/rows.js";
-import { assumedCount } from "../notation/presets/assumption.js";
-import { availability, duration, rate, signed } from "../notation/words/numbers.js";
-import { counted, said } from "../notation/words/said.js";
-import { wholeCost, yearlyCost } from "./answer/costText.js";
-import { describeDataLoss } from "./answer/lossWords.js";
-import { objectiveLines, painted, warningsText } from "./answer/verdictText.js";
+import { availability, duration, rate, signed } from "../input/format/numbers.js";
+import { counted, said } from "../input/format/said.js";
+import { assumedCount } from "../input/presets/assumption.js";
+import type { Comparison, Difference, Purchase } from "../results/comparison.js";
+import type { Result } from "../results/result.js";
+import { downOf, judged, leastDown, ofAny, type Row, rowsOf, verdictOf, warningsOf } from "../results/rows.js";
 import {
   describeDifference,
   describeEnvironments,
@@ -20,11 +17,9 @@ import {
 import { buildDesignsSection } from "./forecast/report.js";
 import { formatRisk } from "./forecast/text.js";
 import { describeRisk, listRisks, listWarnings } from "./forecast/words.js";
-import { grounds, list, type Report, table, warningTexts } from "./page/report.js";
-import { objectiveTable } from "./page/resultReport.js";
-import { nameOf } from "./words/figureRows.js";
-import { assumptionLines } from "./words/groundsText.js";
-import { columns, inSections, listed, type Paint, titled, wrapped } from "./words/layout.js";
+import { nameOf } from "./format/figureRows.js";
+import { assumptionLines } from "./format/groundsText.js";
+import { columns, inSections, listed, type Paint, titled, wrapped } from "./format/layout.js";
 import {
   alikeText,
   BACK_WITHIN,
@@ -35,8 +30,13 @@ import {
   ofService,
   sideBySide,
   withoutInterval,
-} from "./words/sideBySide.js";
-import { cut, inBrief } from "./words/tenSeconds.js";
+} from "./format/sideBySide.js";
+import { cut, inBrief } from "./format/tenSeconds.js";
+import { grounds, list, type Report, table, warningTexts } from "./html/report.js";
+import { objectiveTable } from "./html/resultReport.js";
+import { wholeCost, yearlyCost } from "./run/costText.js";
+import { describeDataLoss } from "./run/lossWords.js";
+import { objectiveLines, painted, warningsText } from "./run/verdictText.js";
 
 /** Rows of verdicts and of all blocks, so that a warning still has room; designs beyond them are behind --details. */
 const ROWS = 15;

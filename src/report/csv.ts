@@ -1,7 +1,7 @@
 import { stringify } from "csv-stringify/sync";
-import type { Estimate, Result } from "../answers/result.js";
-import type { StackResult } from "../answers/stack.js";
-import { printable } from "../notation/document/printable.js";
+import { printable } from "../input/diagnostics/printable.js";
+import type { Estimate, Result } from "../results/result.js";
+import type { StackResult } from "../results/stack.js";
 
 const COLUMNS = ["scenario", "architecture", "figure", "mean", "low", "high", "level"];
 

@@ -1,10 +1,10 @@
-import type { AgainstHistory, Fit } from "../answers/fit.js";
-import type { Estimate } from "../answers/result.js";
-import { formatDuration, roughDuration } from "../notation/units/duration.js";
-import { DAY } from "../notation/units/period.js";
-import { powerOf } from "../notation/words/digits.js";
-import { counted, said } from "../notation/words/said.js";
-import { columns, inSections, listed, paintOf, type Section, type Style, titled, wrapped } from "./words/layout.js";
+import { powerOf } from "../input/format/digits.js";
+import { counted, said } from "../input/format/said.js";
+import { formatDuration, roughDuration } from "../input/units/duration.js";
+import { DAY } from "../input/units/period.js";
+import type { AgainstHistory, Fit } from "../results/fit.js";
+import type { Estimate } from "../results/result.js";
+import { columns, inSections, listed, paintOf, type Section, type Style, titled, wrapped } from "./format/layout.js";
 
 /** So many are told without --details. */
 const BRIEF = { months: 12, services: 6, laws: 1 };

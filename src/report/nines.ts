@@ -1,9 +1,9 @@
-import type { NinesRow, NinesTable } from "../answers/nines.js";
-import { log } from "../kernel/maths.js";
-import { formatDuration, YEAR } from "../notation/units/duration.js";
-import type { MoneyRate } from "../notation/units/money.js";
-import { sum } from "../notation/words/numbers.js";
-import { columns, paintOf, type Style } from "./words/layout.js";
+import { sum } from "../input/format/numbers.js";
+import { formatDuration, YEAR } from "../input/units/duration.js";
+import type { MoneyRate } from "../input/units/money.js";
+import { log } from "../kernel/math/maths.js";
+import type { NinesRow, NinesTable } from "../results/nines.js";
+import { columns, paintOf, type Style } from "./format/layout.js";
 
 const MONTH = YEAR / 12;
 const DAY = 86_400;

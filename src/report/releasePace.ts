@@ -1,8 +1,8 @@
-import { placeText } from "../answers/rows.js";
-import type { SloResult } from "../answers/slo.js";
-import type { Place } from "../answers/sweep.js";
-import { alike } from "../notation/document/keys.js";
-import { parseRate } from "../notation/units/rate.js";
+import { alike } from "../input/document/keys.js";
+import { parseRate } from "../input/units/rate.js";
+import { placeText } from "../results/rows.js";
+import type { SloResult } from "../results/slo.js";
+import type { Place } from "../results/sweep.js";
 import { ALLOWED_MISSES } from "../study/slo/estimateSlo.js";
 import { formatProbability, formatTarget, selectDeciding } from "./sloFormat.js";
 

@@ -1,6 +1,6 @@
-import { jsonText } from "../answers/json.js";
-import type { Law } from "../kernel/law.js";
-import { formatDuration } from "../notation/units/duration.js";
+import { formatDuration } from "../input/units/duration.js";
+import type { Law } from "../kernel/distributions/law.js";
+import { jsonText } from "../results/json.js";
 import type { Scenario } from "../scenario/scenario.js";
 
 /**

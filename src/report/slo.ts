@@ -1,18 +1,18 @@
-import type { Comparison } from "../answers/comparison.js";
-import type { Estimate, Result } from "../answers/result.js";
-import { rowsOf } from "../answers/rows.js";
-import type { SloFigures, SloResult } from "../answers/slo.js";
-import type { Sweep } from "../answers/sweep.js";
-import { printable } from "../notation/document/printable.js";
-import { formatDuration } from "../notation/units/duration.js";
-import { formatWindow } from "../notation/units/window.js";
-import { phrase, said } from "../notation/words/said.js";
+import { printable } from "../input/diagnostics/printable.js";
+import { phrase, said } from "../input/format/said.js";
+import { formatDuration } from "../input/units/duration.js";
+import { formatWindow } from "../input/units/window.js";
+import type { Comparison } from "../results/comparison.js";
+import type { Estimate, Result } from "../results/result.js";
+import { rowsOf } from "../results/rows.js";
+import type { SloFigures, SloResult } from "../results/slo.js";
+import type { Sweep } from "../results/sweep.js";
 import { ALLOWED_MISSES } from "../study/slo/estimateSlo.js";
 import type { Cell } from "./csv.js";
-import { type Part, type Report, table } from "./page/report.js";
+import { columns, paintOf, type Style, wrapped } from "./format/layout.js";
+import { type Part, type Report, table } from "./html/report.js";
 import { describeReleasePace } from "./releasePace.js";
 import { formatProbability, formatPromisable, formatTarget, selectDeciding } from "./sloFormat.js";
-import { columns, paintOf, type Style, wrapped } from "./words/layout.js";
 
 /** Any result that may have an SLO. */
 type Answer = Pick<Result, "slo" | "objectives"> | Comparison | Sweep;

@@ -1,5 +1,5 @@
-import type { Estimate } from "../answers/result.js";
-import type { SloFigures, SloResult } from "../answers/slo.js";
+import type { Estimate } from "../results/result.js";
+import type { SloFigures, SloResult } from "../results/slo.js";
 
 /** The figures to base a promise on: those in production, unless the model has an environment of its own. */
 export const selectDeciding = (slo: SloResult): SloFigures => slo.inProduction ?? slo;

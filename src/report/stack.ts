@@ -1,14 +1,11 @@
-import type { Estimate } from "../answers/result.js";
-import type { ServiceResult, SinglePoint, StackResult } from "../answers/stack.js";
-import { added, plus } from "../kernel/estimators/estimates.js";
-import { assumedCount } from "../notation/presets/assumption.js";
-import { formatDuration } from "../notation/units/duration.js";
-import { formatShare } from "../notation/units/share.js";
-import { availability, money, rate, sum, yearsSeen } from "../notation/words/numbers.js";
-import { said } from "../notation/words/said.js";
-import { lastsRow, told } from "./answer/briefText.js";
-import { costWithOutages } from "./answer/costText.js";
-import { briefVerdicts, rtoRows, warningsText } from "./answer/verdictText.js";
+import { availability, money, rate, sum, yearsSeen } from "../input/format/numbers.js";
+import { said } from "../input/format/said.js";
+import { assumedCount } from "../input/presets/assumption.js";
+import { formatDuration } from "../input/units/duration.js";
+import { formatShare } from "../input/units/share.js";
+import { added, plus } from "../kernel/statistics/estimates.js";
+import type { Estimate } from "../results/result.js";
+import type { ServiceResult, SinglePoint, StackResult } from "../results/stack.js";
 import { buildForecastSection, listForecastFacts } from "./forecast/report.js";
 import {
   formatAssumptions,
@@ -19,12 +16,15 @@ import {
   selectWarnings,
 } from "./forecast/text.js";
 import { listWarnings } from "./forecast/words.js";
-import { grounds, list, type Report, table, warningTexts } from "./page/report.js";
-import { judgement, objectiveTable } from "./page/resultReport.js";
-import { figureRows, KEYS, nameOf } from "./words/figureRows.js";
-import { columns, inSections, listed, type Paint, titled, wrapped } from "./words/layout.js";
-import { sideBySide } from "./words/sideBySide.js";
-import { cut, inBrief, linesAt, shortened } from "./words/tenSeconds.js";
+import { figureRows, KEYS, nameOf } from "./format/figureRows.js";
+import { columns, inSections, listed, type Paint, titled, wrapped } from "./format/layout.js";
+import { sideBySide } from "./format/sideBySide.js";
+import { cut, inBrief, linesAt, shortened } from "./format/tenSeconds.js";
+import { grounds, list, type Report, table, warningTexts } from "./html/report.js";
+import { judgement, objectiveTable } from "./html/resultReport.js";
+import { lastsRow, told } from "./run/briefText.js";
+import { costWithOutages } from "./run/costText.js";
+import { briefVerdicts, rtoRows, warningsText } from "./run/verdictText.js";
 
 /** Lines for services at most. */
 const SERVICES = 8;

@@ -1,20 +1,28 @@
-import type { Estimate, Result } from "../answers/result.js";
-import { downOf, leastDown, ofAny, placeText, type Row, rowsOf, verdictOf, warningsOf } from "../answers/rows.js";
-import type { Sweep } from "../answers/sweep.js";
-import { nines } from "../kernel/estimators/estimates.js";
-import { parseDuration } from "../notation/units/duration.js";
-import { duration, sum } from "../notation/words/numbers.js";
-import { said } from "../notation/words/said.js";
-import { meanCost, wholeCost } from "./answer/costText.js";
-import { warningsText } from "./answer/verdictText.js";
+import { duration, sum } from "../input/format/numbers.js";
+import { said } from "../input/format/said.js";
+import { parseDuration } from "../input/units/duration.js";
+import { nines } from "../kernel/statistics/estimates.js";
+import type { Estimate, Result } from "../results/result.js";
+import { downOf, leastDown, ofAny, placeText, type Row, rowsOf, verdictOf, warningsOf } from "../results/rows.js";
+import type { Sweep } from "../results/sweep.js";
 import { type Cell, csvText } from "./csv.js";
 import { describeEnvironments, listMissingColumns, listRiskNames } from "./forecast/designs.js";
 import { listWarnings } from "./forecast/words.js";
-import { grounds, list, type Report, table, warningTexts } from "./page/report.js";
+import { COMPARED, nameOf } from "./format/figureRows.js";
+import { columns, inSections, listed, type Style, titled, wrapped } from "./format/layout.js";
+import {
+  abridged,
+  alikeText,
+  bare,
+  COMPARED_COLUMNS,
+  type Column,
+  ofService,
+  sideBySide,
+} from "./format/sideBySide.js";
+import { grounds, list, type Report, table, warningTexts } from "./html/report.js";
+import { meanCost, wholeCost } from "./run/costText.js";
+import { warningsText } from "./run/verdictText.js";
 import { listSloColumns } from "./slo.js";
-import { COMPARED, nameOf } from "./words/figureRows.js";
-import { columns, inSections, listed, type Style, titled, wrapped } from "./words/layout.js";
-import { abridged, alikeText, bare, COMPARED_COLUMNS, type Column, ofService, sideBySide } from "./words/sideBySide.js";
 
 /** What a row has of each place, beside its values. Units as in `--json`: seconds, per year, shares of one, money. */
 const FIGURES: Readonly<Record<string, (result: Result) => Estimate | null>> = {

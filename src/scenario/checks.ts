@@ -2,12 +2,12 @@ import { ARCHITECTURES, designsFor, UNNAMED } from "../architectures/registry.js
 import type { About } from "../cluster/section.js";
 import { SECTIONS } from "../cluster/sections.js";
 import { nodesIn } from "../cluster/site/sitesSection.js";
-import { nearest } from "../notation/document/nearest.js";
-import { type Finding, MOST_PROBLEMS, type PathPart, quote } from "../notation/document/problem.js";
-import { lifeOf } from "../notation/laws/law.js";
-import { defaultsFrom } from "../notation/presets/defaults.js";
-import { type Catalogue, namesUnder } from "../notation/presets/presets.js";
-import { YEAR } from "../notation/units/duration.js";
+import { nearest } from "../input/diagnostics/nearest.js";
+import { type Finding, MOST_PROBLEMS, type PathPart, quote } from "../input/diagnostics/problem.js";
+import { lifeOf } from "../input/distributions/law.js";
+import { defaultsFrom } from "../input/presets/defaults.js";
+import { type Catalogue, namesUnder } from "../input/presets/presets.js";
+import { YEAR } from "../input/units/duration.js";
 import type { WrittenMode } from "./clusterFields.js";
 import { drillFindings } from "./drill/drill.js";
 import { experimentFindings } from "./drill/experimentChecks.js";

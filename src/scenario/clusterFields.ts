@@ -2,9 +2,9 @@ import { z } from "zod";
 import { DISRUPTION_CLASSES } from "../cluster/disruption/disruptionClass.js";
 import { restarts } from "../cluster/repair/restartSpec.js";
 import { SECTIONS, type SectionSchemas } from "../cluster/sections.js";
-import { block, count, crews, share, workRate } from "../notation/document/fields.js";
-import { name } from "../notation/document/name.js";
-import { law, life } from "../notation/laws/lawNotation.js";
+import { law, life } from "../input/distributions/lawNotation.js";
+import { block, count, crews, share, workRate } from "../input/document/fields.js";
+import { name } from "../input/document/name.js";
 import { detection } from "./detection.js";
 import { ownContracts } from "./prices/ownContracts.js";
 

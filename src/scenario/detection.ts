@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { checksFailed } from "../cluster/detectors/checks.js";
-import { block, count, duration } from "../notation/document/fields.js";
-import { type LawNotation, law, span } from "../notation/laws/lawNotation.js";
+import { type LawNotation, law, span } from "../input/distributions/lawNotation.js";
+import { block, count, duration } from "../input/document/fields.js";
 
 const checks = block({
   every: span.describe("From the end of one check to the start of the next."),

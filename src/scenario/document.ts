@@ -1,9 +1,9 @@
 import { OTHER_NAMES } from "../architectures/registry.js";
-import { asMeant, type KnownNames } from "../notation/document/asMeant.js";
-import { alike } from "../notation/document/keys.js";
-import { type Finding, MOST_PROBLEMS, type PathPart, type Problem, pathText } from "../notation/document/problem.js";
-import { writingsOfWords } from "../notation/document/synonyms.js";
-import { type Catalogue, namesUnder } from "../notation/presets/presets.js";
+import { type Finding, MOST_PROBLEMS, type PathPart, type Problem, pathText } from "../input/diagnostics/problem.js";
+import { asMeant, type KnownNames } from "../input/document/asMeant.js";
+import { alike } from "../input/document/keys.js";
+import { writingsOfWords } from "../input/document/synonyms.js";
+import { type Catalogue, namesUnder } from "../input/presets/presets.js";
 import { REGISTERED } from "./checks.js";
 import { eatenByShell, flagOf, inFlags, type Overrides, overlaid, overrideOf, unfolded } from "./overrides.js";
 import { findModeWarnings, listHomonyms, listReservedModes } from "./ownModes.js";

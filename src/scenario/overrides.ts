@@ -1,6 +1,6 @@
-import { alike } from "../notation/document/keys.js";
-import { type PathPart, type Problem, quote } from "../notation/document/problem.js";
-import { readYaml } from "../notation/document/yamlText.js";
+import { type PathPart, type Problem, quote } from "../input/diagnostics/problem.js";
+import { alike } from "../input/document/keys.js";
+import { readYaml } from "../input/yaml/yamlText.js";
 
 /**
  * Fields given on the command line, in the notation of the file: `{ "objectives.rto": "60s", nodes: "6" }`; an item of a list by its

@@ -1,7 +1,7 @@
-import { alike } from "../notation/document/keys.js";
-import { nearest } from "../notation/document/nearest.js";
-import { type Finding, type PathPart, quote } from "../notation/document/problem.js";
-import { type Catalogue, namesUnder } from "../notation/presets/presets.js";
+import { nearest } from "../input/diagnostics/nearest.js";
+import { type Finding, type PathPart, quote } from "../input/diagnostics/problem.js";
+import { alike } from "../input/document/keys.js";
+import { type Catalogue, namesUnder } from "../input/presets/presets.js";
 
 interface NamedModes {
   readonly path: readonly PathPart[];

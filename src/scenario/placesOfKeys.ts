@@ -1,5 +1,5 @@
-import { alike } from "../notation/document/keys.js";
-import { writingsOfKeys } from "../notation/document/synonyms.js";
+import { alike } from "../input/document/keys.js";
+import { writingsOfKeys } from "../input/document/synonyms.js";
 import { scenarioJsonSchema } from "./schema.js";
 
 interface Shape {

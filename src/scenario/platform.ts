@@ -1,17 +1,17 @@
 import { z } from "zod";
+import { nearest } from "../input/diagnostics/nearest.js";
+import { type Finding, quote } from "../input/diagnostics/problem.js";
+import { block, knowing, whenMet } from "../input/document/fields.js";
+import { alsoCalled } from "../input/document/synonyms.js";
+import type { Catalogue } from "../input/presets/presets.js";
 import { remembered } from "../kernel/remembered.js";
-import { block, knowing, whenMet } from "../notation/document/fields.js";
-import { nearest } from "../notation/document/nearest.js";
-import { type Finding, quote } from "../notation/document/problem.js";
-import { alsoCalled } from "../notation/document/synonyms.js";
-import type { Catalogue } from "../notation/presets/presets.js";
 import { MAX_RING_NODES } from "../platforms/corosync.js";
 import type { FaultKind } from "../platforms/protocol.js";
 import { OTHER_NAMES, PLATFORMS, type Platform, platformNamed } from "../platforms/registry.js";
-import { settingAssumptions, settingPaths, settingsOf } from "../platforms/settings/defaults.js";
-import { settingFindings } from "../platforms/settings/findings.js";
-import { warnOfClientSettingsInRun } from "../platforms/settings/warnings.js";
-import { SETTINGS } from "../platforms/settings/written.js";
+import { settingAssumptions, settingPaths, settingsOf } from "../platforms/shared/settings/defaults.js";
+import { settingFindings } from "../platforms/shared/settings/findings.js";
+import { warnOfClientSettingsInRun } from "../platforms/shared/settings/warnings.js";
+import { SETTINGS } from "../platforms/shared/settings/written.js";
 import type { PlatformInForce } from "./scenario.js";
 
 /** What strikes the platform when a node fails in one of the modes that have presets. */

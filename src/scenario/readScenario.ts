@@ -1,5 +1,5 @@
 import { SECTIONS } from "../cluster/sections.js";
-import { findings } from "../notation/document/findings.js";
+import { findings } from "../input/diagnostics/findings.js";
 import {
   byPosition,
   type Finding,
@@ -7,10 +7,10 @@ import {
   type Problem,
   pathText,
   quote,
-} from "../notation/document/problem.js";
-import { partOf, withoutParts } from "../notation/document/wellFormed.js";
-import { type Defaults, defaultsFrom } from "../notation/presets/defaults.js";
-import type { Catalogue } from "../notation/presets/presets.js";
+} from "../input/diagnostics/problem.js";
+import { partOf, withoutParts } from "../input/document/wellFormed.js";
+import { type Defaults, defaultsFrom } from "../input/presets/defaults.js";
+import type { Catalogue } from "../input/presets/presets.js";
 import {
   type Architectures,
   architectureName,

@@ -1,6 +1,6 @@
-import { alike } from "../notation/document/keys.js";
-import { nearest } from "../notation/document/nearest.js";
-import type { Catalogue } from "../notation/presets/presets.js";
+import { nearest } from "../input/diagnostics/nearest.js";
+import { alike } from "../input/document/keys.js";
+import type { Catalogue } from "../input/presets/presets.js";
 import { readDocument } from "./document.js";
 import { placesOf } from "./placesOfKeys.js";
 import { scenarioSchema } from "./schema.js";

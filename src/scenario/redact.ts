@@ -1,6 +1,6 @@
-import { maskSecrets } from "../notation/document/maskSecrets.js";
-import { type Problem, quote } from "../notation/document/problem.js";
-import type { Catalogue } from "../notation/presets/presets.js";
+import { maskSecrets } from "../input/diagnostics/maskSecrets.js";
+import { type Problem, quote } from "../input/diagnostics/problem.js";
+import type { Catalogue } from "../input/presets/presets.js";
 import { placesOf } from "./placesOfKeys.js";
 import { resemblesScenario } from "./recognize.js";
 

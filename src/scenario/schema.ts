@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { block, duration } from "../notation/document/fields.js";
+import { block, duration } from "../input/document/fields.js";
 import { objectives } from "../objectives/asked.js";
 import { clusterFields } from "./clusterFields.js";
 import { drill } from "./drill/drill.js";

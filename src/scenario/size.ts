@@ -1,5 +1,5 @@
-import { type Limits, OF_A_SCENARIO } from "../notation/document/yamlScan.js";
-import { readYaml, refused, type YamlText } from "../notation/document/yamlText.js";
+import { type Limits, OF_A_SCENARIO } from "../input/yaml/yamlScan.js";
+import { readYaml, refused, type YamlText } from "../input/yaml/yamlText.js";
 import { MOST_SERVICES, tooManyServices } from "./stack/stackSchema.js";
 
 const MOST_EXPECTATIONS = 100_000;

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { availabilityShare, block, duration, quantity } from "../notation/document/fields.js";
-import { parseWindow } from "../notation/units/window.js";
+import { availabilityShare, block, duration, quantity } from "../input/document/fields.js";
+import { parseWindow } from "../input/units/window.js";
 
 /** The window of an SLO that names none, in seconds. Sloth has the same default. */
 const DEFAULT_WINDOW = 30 * 86_400;

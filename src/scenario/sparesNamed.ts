@@ -1,6 +1,6 @@
 import { ARCHITECTURES } from "../architectures/registry.js";
-import { alike } from "../notation/document/keys.js";
-import type { Finding, PathPart } from "../notation/document/problem.js";
+import type { Finding, PathPart } from "../input/diagnostics/problem.js";
+import { alike } from "../input/document/keys.js";
 
 interface Named {
   /** The design's own name. */

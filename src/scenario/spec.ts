@@ -7,10 +7,10 @@ import { restartsOf } from "../cluster/repair/restartSpec.js";
 import type { Ground } from "../cluster/section.js";
 import { SECTIONS, type SectionSpecs } from "../cluster/sections.js";
 import type { ClusterSpec, FailureModeSpec, LoadSpec, NodeClassSpec, PartsSpec } from "../cluster/spec.js";
-import { favorTail } from "../kernel/laws/lognormal.js";
-import { lawOf, lifeOf } from "../notation/laws/law.js";
-import type { LawNotation } from "../notation/laws/lawNotation.js";
-import type { Defaults } from "../notation/presets/defaults.js";
+import { lawOf, lifeOf } from "../input/distributions/law.js";
+import type { LawNotation } from "../input/distributions/lawNotation.js";
+import type { Defaults } from "../input/presets/defaults.js";
+import { favorTail } from "../kernel/distributions/lognormal.js";
 import type { WrittenMode } from "./clusterFields.js";
 import type { Written } from "./schema.js";
 

@@ -9,10 +9,11 @@ import { oneRack } from "../cluster/membership/membershipPlan.js";
 import type { NetworkSpec, WireSpec } from "../cluster/network/networkSpec.js";
 import type { PartitionKind } from "../cluster/network/partitions.js";
 import type { ClusterSpec } from "../cluster/spec.js";
-import type { Law } from "../kernel/law.js";
+import type { Law } from "../kernel/distributions/law.js";
 import { madeOnce, remembered } from "../kernel/remembered.js";
-import { clientsIncident } from "../platforms/clients/withClients.js";
 import { platformNamed } from "../platforms/registry.js";
+import { clientsIncident } from "../platforms/shared/clients/withClients.js";
+import type { PlatformInForce, RtoAt, Scenario } from "../scenario/scenario.js";
 import {
   type CutModels,
   type CutTiming,
@@ -20,8 +21,7 @@ import {
   distilResumption,
   type SampledOutcome,
   splitByOutcome,
-} from "../readings/simulate/drill/distilCuts.js";
-import type { PlatformInForce, RtoAt, Scenario } from "../scenario/scenario.js";
+} from "../solvers/simulation/drill/distilCuts.js";
 
 /** A network fault that can occur in a scenario. */
 export interface NetworkFault {

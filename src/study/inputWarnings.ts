@@ -1,5 +1,5 @@
 import type { Warning } from "../cluster/section.js";
-import { said } from "../notation/words/said.js";
+import { said } from "../input/format/said.js";
 import type { RpoResult, RtoResult } from "../objectives/results.js";
 import type { Scenario } from "../scenario/scenario.js";
 

@@ -1,5 +1,5 @@
 import type { Design } from "../architectures/architecture.js";
-import type { Figures } from "../figures/figures.js";
+import type { Figures } from "../metrics/figures.js";
 import { rpoResult } from "../objectives/loss/rpoResult.js";
 import type { Losing } from "../objectives/objective.js";
 import type { RpoResult } from "../objectives/results.js";

@@ -1,15 +1,15 @@
-import type { Estimate } from "../answers/result.js";
 import { PRICED_DOWN, peakPriceFactor } from "../cluster/demands/priceProfile.js";
-import type { Figures } from "../figures/figures.js";
-import type { Durations } from "../kernel/estimators/durations/durations.js";
-import { complement, inAll, plus, times, UNKNOWN } from "../kernel/estimators/estimates.js";
-import { normalQuantile } from "../kernel/special/distributions.js";
+import { normalQuantile } from "../kernel/math/special/distributions.js";
+import type { Durations } from "../kernel/statistics/durations/durations.js";
+import { complement, inAll, plus, times, UNKNOWN } from "../kernel/statistics/estimates.js";
 import { withRecipe } from "../kernel/tasks/recipes.js";
-import { type Charges, YEAR } from "../readings/simulate/observers/observation.js";
-import type { HourlyCharges, HourlyPrice } from "../readings/simulate/observers/pricedDowntime.js";
+import type { Figures } from "../metrics/figures.js";
+import type { Estimate } from "../results/result.js";
 import { dearerBy } from "../scenario/prices/growingCost.js";
 import { creditFor } from "../scenario/prices/slaCredit.js";
 import type { Scenario } from "../scenario/scenario.js";
+import { type Charges, YEAR } from "../solvers/simulation/observers/observation.js";
+import type { HourlyCharges, HourlyPrice } from "../solvers/simulation/observers/pricedDowntime.js";
 
 /** The bad year: one in twenty is worse. */
 export const BAD_YEAR = 0.95;

@@ -1,14 +1,14 @@
-import { masterKey } from "../kernel/streams.js";
-import { writtenDuration } from "../notation/units/duration.js";
-import { clientsIncident } from "../platforms/clients/withClients.js";
+import { writtenDuration } from "../input/units/duration.js";
+import { masterKey } from "../kernel/random/streams.js";
 import type { FaultKind } from "../platforms/protocol.js";
 import { platformNamed } from "../platforms/registry.js";
-import { settingPaths } from "../platforms/settings/defaults.js";
-import { settingsInForce, valueAt, withValue } from "../platforms/settings/settingsInForce.js";
-import { SETTINGS } from "../platforms/settings/written.js";
-import { playIncident } from "../readings/simulate/drill/incident.js";
-import { Simulation } from "../readings/simulate/simulation.js";
+import { clientsIncident } from "../platforms/shared/clients/withClients.js";
+import { settingPaths } from "../platforms/shared/settings/defaults.js";
+import { settingsInForce, valueAt, withValue } from "../platforms/shared/settings/settingsInForce.js";
+import { SETTINGS } from "../platforms/shared/settings/written.js";
 import type { PlatformInForce, RtoAt } from "../scenario/scenario.js";
+import { playIncident } from "../solvers/simulation/drill/incident.js";
+import { Simulation } from "../solvers/simulation/simulation.js";
 
 /** Times that people write, the longest first. Seconds. */
 export const ROUND_TIMES = [600, 300, 240, 180, 120, 90, 60, 45, 30, 25, 20, 15, 10, 8, 5, 4, 3, 2, 1, 0.5, 0.25, 0.1];

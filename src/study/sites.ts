@@ -1,8 +1,8 @@
-import type { Layout, Place, StepDone } from "../answers/result.js";
 import type { ClusterSpec } from "../cluster/spec.js";
-import { quantiles } from "../figures/quantiles.js";
-import type { Law } from "../kernel/law.js";
-import { masterKey, Streams } from "../kernel/streams.js";
+import type { Law } from "../kernel/distributions/law.js";
+import { masterKey, Streams } from "../kernel/random/streams.js";
+import { quantiles } from "../metrics/quantiles.js";
+import type { Layout, Place, StepDone } from "../results/result.js";
 import type { Scenario } from "../scenario/scenario.js";
 
 /** Where the nodes of a cluster stand, and what joins the racks; null where a scenario says nothing of it. */

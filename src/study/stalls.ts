@@ -1,15 +1,15 @@
 import type { StallsSpec } from "../cluster/node/stallsSection.js";
 import type { FailureModeSpec } from "../cluster/spec.js";
-import { exponential } from "../kernel/laws/exponential.js";
-import { immediate } from "../kernel/laws/immediate.js";
-import { inTurn } from "../kernel/laws/made/sum.js";
+import { inTurn } from "../kernel/distributions/composite/sum.js";
+import { exponential } from "../kernel/distributions/exponential.js";
+import { immediate } from "../kernel/distributions/immediate.js";
 import { madeOnce } from "../kernel/remembered.js";
-import { clientsIncident } from "../platforms/clients/withClients.js";
-import { endingAfter, inTime } from "../platforms/incident/endingAfter.js";
-import { inSteps } from "../platforms/incident/steps.js";
 import { platformNamed } from "../platforms/registry.js";
-import { type DistilledStalls, distilStalls } from "../readings/simulate/drill/distilStalls.js";
+import { clientsIncident } from "../platforms/shared/clients/withClients.js";
+import { endingAfter, inTime } from "../platforms/shared/incident/endingAfter.js";
+import { inSteps } from "../platforms/shared/incident/steps.js";
 import type { Scenario } from "../scenario/scenario.js";
+import { type DistilledStalls, distilStalls } from "../solvers/simulation/drill/distilStalls.js";
 
 /**
  * The scenario with its stalls as two more failure modes of every node: those that are over before the cluster acts, and those that cost

@@ -2,12 +2,12 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Architecture } from "../../src/architectures/architecture.js";
 import { ARCHITECTURES } from "../../src/architectures/registry.js";
-import { exactFigures } from "../../src/figures/exact.js";
-import { simulatedFigures } from "../../src/figures/simulated.js";
 import type { Model } from "../../src/kernel/model.js";
-import { levelVector } from "../../src/readings/enumerate/chain.js";
-import { enumerate, TooManyStates } from "../../src/readings/enumerate/enumerate.js";
-import { longRunMean, steadyState } from "../../src/readings/longRun/steadyState.js";
+import { exactFigures } from "../../src/metrics/exact.js";
+import { simulatedFigures } from "../../src/metrics/simulated.js";
+import { levelVector } from "../../src/solvers/markov/stateSpace/chain.js";
+import { enumerate, TooManyStates } from "../../src/solvers/markov/stateSpace/enumerate.js";
+import { longRunMean, steadyState } from "../../src/solvers/markov/steadyState/steadyState.js";
 import { replicate } from "../../src/study/method/replications.js";
 import {
   baseDraft,

@@ -2,9 +2,9 @@ import { describe, expect, it } from "vitest";
 import { activeActive } from "../../src/architectures/activeActive.js";
 import { nPlusOne } from "../../src/architectures/nPlusOne.js";
 import type { ClusterSpec, FailureModeSpec } from "../../src/cluster/spec.js";
-import { exactFigures } from "../../src/figures/exact.js";
-import { exponential } from "../../src/kernel/laws/exponential.js";
-import { immediate } from "../../src/kernel/laws/immediate.js";
+import { exponential } from "../../src/kernel/distributions/exponential.js";
+import { immediate } from "../../src/kernel/distributions/immediate.js";
+import { exactFigures } from "../../src/metrics/exact.js";
 
 const HOUR = 3600;
 const YEAR = 8766 * HOUR;

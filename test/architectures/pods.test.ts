@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { simulate, solve } from "../../src/index.js";
 import { designOf } from "../../src/study/answer.js";
-import { solvedLevels } from "../readings/solvedLevels.js";
 import { answered } from "../scenario/answered.js";
 import { problems, scenario } from "../scenario/catalogue.js";
+import { solvedLevels } from "../solvers/solvedLevels.js";
 
 const complaintsOf = (text: string): string => {
   const found = designOf(scenario(text));

@@ -4,11 +4,11 @@ import type { Architecture } from "../../src/architectures/architecture.js";
 import { ARCHITECTURES } from "../../src/architectures/registry.js";
 import type { ClusterModel } from "../../src/cluster/model.js";
 import type { Model } from "../../src/kernel/model.js";
-import { masterKey } from "../../src/kernel/streams.js";
-import { Column, type Observation } from "../../src/readings/simulate/observers/observation.js";
-import { Simulation } from "../../src/readings/simulate/simulation.js";
-import { columns } from "../readings/simulate/columns.js";
-import { watchOf } from "../readings/simulate/watchOf.js";
+import { masterKey } from "../../src/kernel/random/streams.js";
+import { Column, type Observation } from "../../src/solvers/simulation/observers/observation.js";
+import { Simulation } from "../../src/solvers/simulation/simulation.js";
+import { columns } from "../solvers/simulation/columns.js";
+import { watchOf } from "../solvers/simulation/watchOf.js";
 import { contradictions, countByScanning } from "./countByScanning.js";
 import { anyDraft, HOUR, isCluster, modelOf, runs, withModes, withoutShocks } from "./specs.js";
 

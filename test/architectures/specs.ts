@@ -4,13 +4,13 @@ import type { ClusterModel } from "../../src/cluster/model.js";
 import { against, bridged, isDrawn } from "../../src/cluster/network/partitions.js";
 import type { ClusterSpec } from "../../src/cluster/spec.js";
 import { spansSites } from "../../src/cluster/traits.js";
-import type { Law } from "../../src/kernel/law.js";
-import { deterministic } from "../../src/kernel/laws/deterministic.js";
-import { exponential } from "../../src/kernel/laws/exponential.js";
-import { immediate } from "../../src/kernel/laws/immediate.js";
-import { lognormal } from "../../src/kernel/laws/lognormal.js";
-import { uniform } from "../../src/kernel/laws/uniform.js";
-import { weibull } from "../../src/kernel/laws/weibull.js";
+import { deterministic } from "../../src/kernel/distributions/deterministic.js";
+import { exponential } from "../../src/kernel/distributions/exponential.js";
+import { immediate } from "../../src/kernel/distributions/immediate.js";
+import type { Law } from "../../src/kernel/distributions/law.js";
+import { lognormal } from "../../src/kernel/distributions/lognormal.js";
+import { uniform } from "../../src/kernel/distributions/uniform.js";
+import { weibull } from "../../src/kernel/distributions/weibull.js";
 import type { Model } from "../../src/kernel/model.js";
 
 /** A law as data, so that it prints, shrinks and can be made again with every time doubled. Means in hours. */

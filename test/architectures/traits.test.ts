@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
+import { questionFrom } from "../../src/api/given.js";
 import { ARCHITECTURES } from "../../src/architectures/registry.js";
 import type { ClusterModel } from "../../src/cluster/model.js";
 import { doesOneJob, spansSites } from "../../src/cluster/traits.js";
-import { questionFrom } from "../../src/library/given.js";
 
 /** Others go by what a design declares: where its model does something else, they would be wrong about it in silence. */
 it.each(ARCHITECTURES)("$name declares the traits that its model has", (architecture) => {

@@ -2,8 +2,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { told } from "../../src/cli/outputs/conclude.js";
-import { printableAnswer } from "../../src/notation/document/printable.js";
-import { paintOf } from "../../src/report/words/layout.js";
+import { printableAnswer } from "../../src/input/diagnostics/printable.js";
+import { paintOf } from "../../src/report/format/layout.js";
 import { hasim, somewhere } from "./hasim.js";
 
 /** Clears the screen, names the window, turns the text around, begins a code in one letter, and is no XML. */

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { Client } from "@modelcontextprotocol/client";
 import { StdioClientTransport } from "@modelcontextprotocol/client/stdio";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { example } from "../imports/read.js";
+import { example } from "../importers/read.js";
 import { hasim, somewhere } from "./hasim.js";
 
 const root = join(import.meta.dirname, "../..");

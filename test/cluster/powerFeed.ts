@@ -1,7 +1,7 @@
 import type { ClusterPart } from "../../src/cluster/clusterPart.js";
 import { Role } from "../../src/cluster/vocabulary.js";
-import type { Law } from "../../src/kernel/law.js";
-import { immediate } from "../../src/kernel/laws/immediate.js";
+import { immediate } from "../../src/kernel/distributions/immediate.js";
+import type { Law } from "../../src/kernel/distributions/law.js";
 
 /** Two power feeds of a rack, either of which is enough. */
 export interface PowerFeedSpec {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { longRunMean } from "../readings/longRun/plainSolver.js";
-import { solvedLevels } from "../readings/solvedLevels.js";
 import { answered } from "../scenario/answered.js";
+import { longRunMean } from "../solvers/markov/steadyState/plainSolver.js";
+import { solvedLevels } from "../solvers/solvedLevels.js";
 
 /** Rates per hour of a pair whose standby does not fail while it waits. */
 const RATES = { fails: 1 / 200, found: 10, taken: 2, byHand: 1 / 5, mended: 1 / 10 };

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { Agenda } from "../../src/kernel/agenda.js";
-import { Stream } from "../../src/kernel/stream.js";
+import { Stream } from "../../src/kernel/random/stream.js";
 
 /** The slow and obvious twin: a list, sorted by time and stamp at every look. */
 class SortedList {

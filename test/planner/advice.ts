@@ -1,13 +1,13 @@
 import { expect } from "vitest";
 import { parse } from "yaml";
-import type { Estimate, Result } from "../../src/answers/result.js";
 import { simulate } from "../../src/index.js";
-import { formatProblem } from "../../src/notation/document/problem.js";
+import { formatProblem } from "../../src/input/diagnostics/problem.js";
+import { judgedOf } from "../../src/planner/explanation/judged.js";
 import { chooseAdvice } from "../../src/planner/plan.js";
 import type { Judged } from "../../src/planner/planResult.js";
 import { scenarioOf } from "../../src/planner/purchase/scenarioOf.js";
-import { scenarioText } from "../../src/planner/purchase/scenarioText.js";
-import { judgedOf } from "../../src/planner/told/judged.js";
+import { scenarioText } from "../../src/report/plan/scenarioText.js";
+import type { Estimate, Result } from "../../src/results/result.js";
 import { catalogue } from "../scenario/catalogue.js";
 
 /** What a plan reports of its recommendation, and the scenario that `--out` writes. */

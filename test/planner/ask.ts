@@ -1,4 +1,4 @@
-import { formatProblem } from "../../src/notation/document/problem.js";
+import { formatProblem } from "../../src/input/diagnostics/problem.js";
 import { plan } from "../../src/planner/plan.js";
 import type { PlanResult } from "../../src/planner/planResult.js";
 import type { Overrides } from "../../src/scenario/overrides.js";

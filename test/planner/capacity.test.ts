@@ -1,11 +1,11 @@
 import { Ajv2020 } from "ajv/dist/2020.js";
 import { describe, expect, it } from "vitest";
-import { capacitySchema } from "../../src/answers/capacity.js";
-import { jsonSchema } from "../../src/answers/json.js";
 import { capacity } from "../../src/planner/capacity/capacity.js";
 import { nodesForZoneLoss, shareUnserved, tooFewUp } from "../../src/planner/capacity/kOfN.js";
 import { sparesFor } from "../../src/planner/capacity/sparesFor.js";
 import { readQuestion } from "../../src/planner/question.js";
+import { capacitySchema } from "../../src/results/capacity.js";
+import { jsonSchema } from "../../src/results/json.js";
 import { hasim } from "../cli/hasim.js";
 import { catalogue } from "../scenario/catalogue.js";
 import { planOf } from "./ask.js";

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { plan } from "../../src/planner/plan.js";
-import { planText } from "../../src/planner/planText.js";
+import { planText } from "../../src/report/plan/planText.js";
 import { catalogue } from "../scenario/catalogue.js";
 import { advice, freshPlanOf, planOf } from "./ask.js";
 

@@ -1,11 +1,11 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { jsonText } from "../../src/answers/json.js";
 import { check, solve } from "../../src/index.js";
-import { changesText } from "../../src/planner/changes/changesText.js";
 import { savedPlan } from "../../src/planner/changes/savedPlan.js";
 import type { PlanResult } from "../../src/planner/planResult.js";
-import { scenarioText } from "../../src/planner/purchase/scenarioText.js";
+import { changesText } from "../../src/report/plan/changesText.js";
+import { scenarioText } from "../../src/report/plan/scenarioText.js";
+import { jsonText } from "../../src/results/json.js";
 import { hasim } from "../cli/hasim.js";
 import { planOf } from "./ask.js";
 

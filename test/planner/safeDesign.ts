@@ -1,8 +1,8 @@
 import { expect } from "vitest";
 import { simulate } from "../../src/index.js";
-import { formatProblem } from "../../src/notation/document/problem.js";
+import { formatProblem } from "../../src/input/diagnostics/problem.js";
+import { type Candidate, candidatesFor, type Unfit } from "../../src/planner/candidates/candidates.js";
 import type { Document } from "../../src/planner/document.js";
-import { type Candidate, candidatesFor, type Unfit } from "../../src/planner/market/candidates.js";
 import { scenarioOf } from "../../src/planner/purchase/scenarioOf.js";
 import { readQuestion } from "../../src/planner/question.js";
 import type { Overrides } from "../../src/scenario/overrides.js";

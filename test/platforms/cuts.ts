@@ -1,7 +1,7 @@
 import { Mark, Role } from "../../src/cluster/vocabulary.js";
-import { masterKey } from "../../src/kernel/streams.js";
-import { scheduled, withoutClocks } from "../../src/readings/simulate/drill/schedule.js";
-import { Simulation } from "../../src/readings/simulate/simulation.js";
+import { masterKey } from "../../src/kernel/random/streams.js";
+import { scheduled, withoutClocks } from "../../src/solvers/simulation/drill/schedule.js";
+import { Simulation } from "../../src/solvers/simulation/simulation.js";
 import { designOf } from "../../src/study/answer.js";
 import { stage } from "../../src/study/drill/playing.js";
 import { scenario } from "../scenario/catalogue.js";

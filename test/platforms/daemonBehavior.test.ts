@@ -1,15 +1,15 @@
 import { describe, expect, it } from "vitest";
-import { clientsSettings } from "../../src/platforms/clients/clientsSettings.js";
-import { clientsIncident } from "../../src/platforms/clients/withClients.js";
 import { type Platform, platformNamed } from "../../src/platforms/registry.js";
-import { withDefaults } from "../../src/platforms/settings/defaults.js";
-import { warnOfUnusedClientSettings } from "../../src/platforms/settings/warnings.js";
+import { clientsSettings } from "../../src/platforms/shared/clients/clientsSettings.js";
+import { clientsIncident } from "../../src/platforms/shared/clients/withClients.js";
+import { withDefaults } from "../../src/platforms/shared/settings/defaults.js";
+import { warnOfUnusedClientSettings } from "../../src/platforms/shared/settings/warnings.js";
 import { playDrill } from "../../src/study/drill/drill.js";
 import { onPlatform } from "../../src/study/onPlatform.js";
 import { hasim } from "../cli/hasim.js";
 import { problems, scenario } from "../scenario/catalogue.js";
-import { incidents } from "./clients/play.js";
 import { protocolOf } from "./protocolOf.js";
+import { incidents } from "./shared/clients/play.js";
 
 const TRIALS = 400;
 

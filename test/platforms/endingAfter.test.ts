@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { PLATFORMS } from "../../src/library/platforms.js";
+import { PLATFORMS } from "../../src/api/platforms.js";
 import type { FaultKind } from "../../src/platforms/protocol.js";
 import { predict } from "./judge.js";
 import { protocolOf } from "./protocolOf.js";

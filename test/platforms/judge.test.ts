@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { log } from "../../src/kernel/maths.js";
+import { log } from "../../src/kernel/math/maths.js";
 import { type Judged, misses, type Times } from "./judge.js";
 import { etcdReading, judgedOf, keepalivedReading } from "./settings.js";
 

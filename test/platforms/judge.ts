@@ -1,11 +1,11 @@
 import { readFileSync } from "node:fs";
-import { quantileRank, quantileRanks } from "../../src/kernel/estimators/durations/quantileRanks.js";
-import { clopperPearson } from "../../src/kernel/estimators/shares/clopperPearson.js";
-import { exp } from "../../src/kernel/maths.js";
+import { exp } from "../../src/kernel/math/maths.js";
 import type { Model } from "../../src/kernel/model.js";
-import { masterKey } from "../../src/kernel/streams.js";
-import { playIncident } from "../../src/readings/simulate/drill/incident.js";
-import { Simulation } from "../../src/readings/simulate/simulation.js";
+import { masterKey } from "../../src/kernel/random/streams.js";
+import { quantileRank, quantileRanks } from "../../src/kernel/statistics/durations/quantileRanks.js";
+import { clopperPearson } from "../../src/kernel/statistics/shares/clopperPearson.js";
+import { playIncident } from "../../src/solvers/simulation/drill/incident.js";
+import { Simulation } from "../../src/solvers/simulation/simulation.js";
 
 /** Times of one kind of fault under one setting, in seconds from the fault, sorted. */
 export interface Times {

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { PLATFORMS } from "../../src/library/platforms.js";
-import type { Absence } from "../../src/platforms/incident/absences.js";
+import { PLATFORMS } from "../../src/api/platforms.js";
+import type { Absence } from "../../src/platforms/shared/incident/absences.js";
 import { problems, scenario } from "../scenario/catalogue.js";
 import { misses, predict } from "./judge.js";
 import { protocolOf } from "./protocolOf.js";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { PLATFORMS } from "../../src/library/platforms.js";
+import { PLATFORMS } from "../../src/api/platforms.js";
 import type { FaultKind } from "../../src/platforms/protocol.js";
-import type { SettingsOf } from "../../src/platforms/settings/defaults.js";
+import type { SettingsOf } from "../../src/platforms/shared/settings/defaults.js";
 import { misses, predict } from "./judge.js";
 import { judgedOf, pacemakerReading } from "./settings.js";
 

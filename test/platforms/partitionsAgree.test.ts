@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { masterKey } from "../../src/kernel/streams.js";
-import { clientsIncident } from "../../src/platforms/clients/withClients.js";
+import { masterKey } from "../../src/kernel/random/streams.js";
 import { PLATFORMS, platformNamed } from "../../src/platforms/registry.js";
-import { playIncident } from "../../src/readings/simulate/drill/incident.js";
-import { Simulation } from "../../src/readings/simulate/simulation.js";
+import { clientsIncident } from "../../src/platforms/shared/clients/withClients.js";
+import { playIncident } from "../../src/solvers/simulation/drill/incident.js";
+import { Simulation } from "../../src/solvers/simulation/simulation.js";
 import { playDrill } from "../../src/study/drill/drill.js";
 import { scenario } from "../scenario/catalogue.js";
 import { experimentSimulation, longRunSimulation, meanAndError, observe } from "./cuts.js";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { masterKey, Streams } from "../../src/kernel/streams.js";
+import { masterKey, Streams } from "../../src/kernel/random/streams.js";
 import type { FaultKind } from "../../src/platforms/protocol.js";
 import type { Platform } from "../../src/platforms/registry.js";
 import { predict } from "./judge.js";

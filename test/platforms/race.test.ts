@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { deterministic } from "../../src/kernel/laws/deterministic.js";
-import { uniform } from "../../src/kernel/laws/uniform.js";
-import { firstToEnd, lastToEnd, nthToEnd } from "../../src/platforms/incident/race.js";
+import { deterministic } from "../../src/kernel/distributions/deterministic.js";
+import { uniform } from "../../src/kernel/distributions/uniform.js";
+import { firstToEnd, lastToEnd, nthToEnd } from "../../src/platforms/shared/incident/race.js";
 
 const unit = uniform({ from: 0, to: 1 });
 

@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { PLATFORMS } from "../../src/library/platforms.js";
+import { PLATFORMS } from "../../src/api/platforms.js";
 import type { Platform } from "../../src/platforms/registry.js";
 import { platformNamed } from "../../src/platforms/registry.js";
-import type { SettingsOf } from "../../src/platforms/settings/defaults.js";
-import { settingPaths, withDefaults } from "../../src/platforms/settings/defaults.js";
-import { settingsInForce } from "../../src/platforms/settings/settingsInForce.js";
-import { SETTINGS } from "../../src/platforms/settings/written.js";
+import type { SettingsOf } from "../../src/platforms/shared/settings/defaults.js";
+import { settingPaths, withDefaults } from "../../src/platforms/shared/settings/defaults.js";
+import { settingsInForce } from "../../src/platforms/shared/settings/settingsInForce.js";
+import { SETTINGS } from "../../src/platforms/shared/settings/written.js";
 import { protocolOf } from "./protocolOf.js";
 
 const platforms = Object.keys(PLATFORMS) as Platform[];

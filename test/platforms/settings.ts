@@ -1,6 +1,6 @@
-import { PLATFORMS } from "../../src/library/platforms.js";
+import { PLATFORMS } from "../../src/api/platforms.js";
 import type { FaultKind, Protocol } from "../../src/platforms/protocol.js";
-import type { SettingsOf } from "../../src/platforms/settings/defaults.js";
+import type { SettingsOf } from "../../src/platforms/shared/settings/defaults.js";
 import { type Judged, type Measured, measuredOf, predict } from "./judge.js";
 
 /** How the rows of one measured system read as settings and faults of its protocol. */

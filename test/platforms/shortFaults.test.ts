@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { masterKey } from "../../src/kernel/streams.js";
-import { clientsIncident } from "../../src/platforms/clients/withClients.js";
+import { masterKey } from "../../src/kernel/random/streams.js";
 import type { FaultKind } from "../../src/platforms/protocol.js";
 import { PLATFORMS, type Platform, platformNamed } from "../../src/platforms/registry.js";
-import { playIncident } from "../../src/readings/simulate/drill/incident.js";
-import { Simulation } from "../../src/readings/simulate/simulation.js";
-import { incidents } from "./clients/play.js";
+import { clientsIncident } from "../../src/platforms/shared/clients/withClients.js";
+import { playIncident } from "../../src/solvers/simulation/drill/incident.js";
+import { Simulation } from "../../src/solvers/simulation/simulation.js";
 import { protocolOf } from "./protocolOf.js";
+import { incidents } from "./shared/clients/play.js";
 
 const INCIDENTS = 500;
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { masterKey } from "../../src/kernel/streams.js";
+import { masterKey } from "../../src/kernel/random/streams.js";
 import type { FaultKind } from "../../src/platforms/protocol.js";
 import type { Platform } from "../../src/platforms/registry.js";
-import { type Incident, playIncident } from "../../src/readings/simulate/drill/incident.js";
-import { Simulation } from "../../src/readings/simulate/simulation.js";
+import { type Incident, playIncident } from "../../src/solvers/simulation/drill/incident.js";
+import { Simulation } from "../../src/solvers/simulation/simulation.js";
 import { problems } from "../scenario/catalogue.js";
 import { protocolOf } from "./protocolOf.js";
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { PLATFORMS } from "../../src/library/platforms.js";
-import type { SettingsOf } from "../../src/platforms/settings/defaults.js";
+import { PLATFORMS } from "../../src/api/platforms.js";
+import type { SettingsOf } from "../../src/platforms/shared/settings/defaults.js";
 import { misses, predict } from "./judge.js";
 import { corosyncReading, judgedOf } from "./settings.js";
 

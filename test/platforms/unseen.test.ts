@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { clopperPearson } from "../../src/kernel/estimators/shares/clopperPearson.js";
+import { clopperPearson } from "../../src/kernel/statistics/shares/clopperPearson.js";
 import type { FaultKind } from "../../src/platforms/protocol.js";
 import type { Platform } from "../../src/platforms/registry.js";
 import { predict } from "./judge.js";

@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { masterKey } from "../../src/kernel/streams.js";
+import { masterKey } from "../../src/kernel/random/streams.js";
 import type { FaultKind } from "../../src/platforms/protocol.js";
 import type { Platform } from "../../src/platforms/registry.js";
-import { playIncident } from "../../src/readings/simulate/drill/incident.js";
-import { Simulation } from "../../src/readings/simulate/simulation.js";
+import { playIncident } from "../../src/solvers/simulation/drill/incident.js";
+import { Simulation } from "../../src/solvers/simulation/simulation.js";
 import { problems } from "../scenario/catalogue.js";
-import { mean } from "./clients/play.js";
 import { protocolOf } from "./protocolOf.js";
+import { mean } from "./shared/clients/play.js";
 
 const INCIDENTS = 1000;
 /** Seconds that the sums by hand leave out: the messages of an election. */

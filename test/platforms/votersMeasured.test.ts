@@ -1,15 +1,15 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { clopperPearson } from "../../src/kernel/estimators/shares/clopperPearson.js";
-import { masterKey } from "../../src/kernel/streams.js";
+import { masterKey } from "../../src/kernel/random/streams.js";
+import { clopperPearson } from "../../src/kernel/statistics/shares/clopperPearson.js";
 import type { FaultKind } from "../../src/platforms/protocol.js";
 import type { Platform } from "../../src/platforms/registry.js";
-import { playIncident } from "../../src/readings/simulate/drill/incident.js";
-import { Simulation } from "../../src/readings/simulate/simulation.js";
+import { playIncident } from "../../src/solvers/simulation/drill/incident.js";
+import { Simulation } from "../../src/solvers/simulation/simulation.js";
 import { scenario } from "../scenario/catalogue.js";
-import { mean } from "./clients/play.js";
 import { misses, predict } from "./judge.js";
 import { protocolOf } from "./protocolOf.js";
+import { mean } from "./shared/clients/play.js";
 
 const INCIDENTS = 1000;
 /** What the machine that measured can tell apart, in seconds. */

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { PLATFORMS } from "../../src/library/platforms.js";
+import { PLATFORMS } from "../../src/api/platforms.js";
 import type { FaultKind } from "../../src/platforms/protocol.js";
-import type { SettingsOf } from "../../src/platforms/settings/defaults.js";
+import type { SettingsOf } from "../../src/platforms/shared/settings/defaults.js";
 import { misses, predict } from "./judge.js";
 import { judgedOf, keepalivedReading } from "./settings.js";
 

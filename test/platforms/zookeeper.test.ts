@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { PLATFORMS } from "../../src/api/platforms.js";
 import type { Declare } from "../../src/kernel/model.js";
-import { PLATFORMS } from "../../src/library/platforms.js";
 import type { FaultKind } from "../../src/platforms/protocol.js";
-import type { SettingsOf } from "../../src/platforms/settings/defaults.js";
+import type { SettingsOf } from "../../src/platforms/shared/settings/defaults.js";
 import { voteArrived, ZooActivity } from "../../src/platforms/zookeeper/zooElection.js";
 import { newZooWorld, ZooState, zooLayout } from "../../src/platforms/zookeeper/zooWorld.js";
 import { misses, predict } from "./judge.js";

@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { Ajv2020 } from "ajv/dist/2020.js";
 import { beforeAll, describe, expect, it } from "vitest";
-import { FORMATS } from "../../src/answers/formats.js";
+import { FORMATS } from "../../src/results/formats.js";
 import { hasim } from "../cli/hasim.js";
 
 const root = join(import.meta.dirname, "../..");

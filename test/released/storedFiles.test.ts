@@ -1,12 +1,12 @@
 import { cpSync, existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { jsonText } from "../../src/answers/json.js";
-import { reviewSchema } from "../../src/answers/review.js";
-import { play } from "../../src/page/engine/play.js";
-import { sentIn } from "../../src/page/link.js";
 import { savedPlan } from "../../src/planner/changes/savedPlan.js";
 import { readHistory } from "../../src/report/drill/evidence.js";
+import { jsonText } from "../../src/results/json.js";
+import { reviewSchema } from "../../src/results/review.js";
+import { play } from "../../src/web/engine/play.js";
+import { sentIn } from "../../src/web/link.js";
 import { hasim, somewhere } from "../cli/hasim.js";
 
 const releases = readdirSync(import.meta.dirname).filter((name) => existsSync(join(import.meta.dirname, name, "keep")));

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import type { Comparison } from "../../src/answers/comparison.js";
 import { briefCompare, compareText } from "../../src/report/comparison.js";
+import type { Comparison } from "../../src/results/comparison.js";
 import { purchaseOf } from "../../src/study/compare/purchases.js";
 import { about, missed, nothingSeen, simulated } from "./samples.js";
 

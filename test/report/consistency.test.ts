@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import type { Result } from "../../src/answers/result.js";
 import { compare, plan, simulate } from "../../src/index.js";
-import { figuresOf, ROUGH } from "../../src/page/engine/figures.js";
-import { difference } from "../../src/page/words.js";
 import { costChart } from "../../src/report/charts/comparison.js";
 import { comparisonReport } from "../../src/report/comparison.js";
+import type { Result } from "../../src/results/result.js";
+import { figuresOf, ROUGH } from "../../src/web/engine/figures.js";
+import { difference } from "../../src/web/words.js";
 
 const QUICK = { method: "crude", replications: 10, mttfEvents: 1_000 } as const;
 const run = (yaml: string): Result => simulate(yaml, {}, QUICK);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import type { DrillResult } from "../../src/answers/drill.js";
 import { junitXml } from "../../src/report/drill/evidence.js";
 import { drillText } from "../../src/report/drill/platformText.js";
+import type { DrillResult } from "../../src/results/drill.js";
 
 const seen = (mean: number) => ({ mean, low: mean * 0.98, high: mean * 1.02, level: 0.95 });
 const quantiles = {

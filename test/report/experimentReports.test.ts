@@ -1,13 +1,13 @@
 import { Ajv2020 } from "ajv/dist/2020.js";
 import { describe, expect, it } from "vitest";
-import type { ExperimentResult } from "../../src/answers/drill.js";
-import { drillSchema } from "../../src/answers/drill.js";
-import { jsonSchema, published } from "../../src/answers/json.js";
 import { timelineChart } from "../../src/report/charts/drill/timelineChart.js";
-import { chartSvg } from "../../src/report/charts/looks/svg.js";
+import { chartSvg } from "../../src/report/charts/style/svg.js";
 import { experimentText } from "../../src/report/drill/clusterText.js";
 import { evidenceOf, historyOf, readHistory } from "../../src/report/drill/evidence.js";
 import { trendText } from "../../src/report/drill/trendText.js";
+import type { ExperimentResult } from "../../src/results/drill.js";
+import { drillSchema } from "../../src/results/drill.js";
+import { jsonSchema, published } from "../../src/results/json.js";
 import { designOf } from "../../src/study/answer.js";
 import { playDrill } from "../../src/study/drill/drill.js";
 import { playExperiment } from "../../src/study/drill/experiment.js";

@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import type { StackResult } from "../../src/answers/stack.js";
-import type { Sweep } from "../../src/answers/sweep.js";
 import { stack } from "../../src/index.js";
 import { type Charts, chartsOfStack, chartsOfSweep } from "../../src/report/charts/chartsOf.js";
-import { chartSvg } from "../../src/report/charts/looks/svg.js";
+import { chartSvg } from "../../src/report/charts/style/svg.js";
+import { inBrief, MOST_LINES } from "../../src/report/format/tenSeconds.js";
 import { briefStack, stackReport } from "../../src/report/stack.js";
 import { sweepCsv, sweepReport, sweepText } from "../../src/report/sweep.js";
-import { inBrief, MOST_LINES } from "../../src/report/words/tenSeconds.js";
+import type { StackResult } from "../../src/results/stack.js";
+import type { Sweep } from "../../src/results/sweep.js";
 import { placesOf } from "../../src/study/compare/sweep.js";
 import { about, missed, simulated } from "./samples.js";
 

@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from "vitest";
-import { parseMoneyRate } from "../../src/notation/units/money.js";
+import { parseMoneyRate } from "../../src/input/units/money.js";
 import { ninesTable, ninesText } from "../../src/report/nines.js";
 
 const PLAIN = { colour: false, width: 100 };

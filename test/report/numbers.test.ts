@@ -1,7 +1,5 @@
 import fc from "fast-check";
 import { describe, expect, it, test } from "vitest";
-import type { Estimate } from "../../src/answers/result.js";
-import { complement, exactly, UNKNOWN } from "../../src/kernel/estimators/estimates.js";
 import {
   availability,
   count,
@@ -13,7 +11,9 @@ import {
   share,
   signed,
   sum,
-} from "../../src/notation/words/numbers.js";
+} from "../../src/input/format/numbers.js";
+import { complement, exactly, UNKNOWN } from "../../src/kernel/statistics/estimates.js";
+import type { Estimate } from "../../src/results/result.js";
 import { noneSeen } from "./samples.js";
 
 const between = (low: number, mean: number, high: number): Estimate => ({ mean, low, high, level: 0.95 });

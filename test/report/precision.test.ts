@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { exactly } from "../../src/kernel/estimators/estimates.js";
-import { formatShare } from "../../src/notation/units/share.js";
-import { chance, duration, money, plain, rate, share } from "../../src/notation/words/numbers.js";
+import { chance, duration, money, plain, rate, share } from "../../src/input/format/numbers.js";
+import { formatShare } from "../../src/input/units/share.js";
+import { exactly } from "../../src/kernel/statistics/estimates.js";
 
 const probability = fc.oneof(
   fc.double({ min: 0, max: 1, noNaN: true }),

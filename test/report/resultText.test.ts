@@ -1,7 +1,7 @@
 import { describe, expect, it, test } from "vitest";
-import type { Result } from "../../src/answers/result.js";
-import { briefText } from "../../src/report/answer/briefText.js";
-import { resultText } from "../../src/report/answer/resultText.js";
+import { briefText } from "../../src/report/run/briefText.js";
+import { resultText } from "../../src/report/run/resultText.js";
+import type { Result } from "../../src/results/result.js";
 import { answer, designOf } from "../../src/study/answer.js";
 import { DEFAULT_ASK } from "../../src/study/method/ask.js";
 import { scenario } from "../scenario/catalogue.js";

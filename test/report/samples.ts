@@ -1,7 +1,7 @@
-import type { Estimate, Quantiles, Result } from "../../src/answers/result.js";
-import { foundBy, toldOf } from "../../src/figures/list.js";
-import { NOBODY } from "../../src/figures/reader.js";
-import { complement, exactly, nines, times, UNKNOWN } from "../../src/kernel/estimators/estimates.js";
+import { complement, exactly, nines, times, UNKNOWN } from "../../src/kernel/statistics/estimates.js";
+import { foundBy, toldOf } from "../../src/metrics/list.js";
+import { NOBODY } from "../../src/metrics/reader.js";
+import type { Estimate, Quantiles, Result } from "../../src/results/result.js";
 
 const YEAR = 8766 * 3600;
 

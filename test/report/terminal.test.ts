@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it } from "vitest";
 import { textStyle } from "../../src/cli/flags/outputFlags.js";
-import { fitted } from "../../src/report/words/tenSeconds.js";
+import { fitted } from "../../src/report/format/tenSeconds.js";
 
 describe("a terminal", () => {
   const { columns } = process.stdout;

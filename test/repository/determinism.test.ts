@@ -7,18 +7,18 @@ const src = resolve(import.meta.dirname, "../../src");
 const pure = readdirSync(src, { recursive: true, encoding: "utf8" })
   .map((file) => file.replaceAll("\\", "/"))
   // The presets of the package are read in one place, so that the library has them too.
-  .filter((file) => file.endsWith(".ts") && !file.startsWith("cli/") && file !== "library/catalogue.ts")
-  // Who does a task goes by the clock, and changes no result: test/pool sees to that.
-  .filter((file) => !file.startsWith("pool/"))
+  .filter((file) => file.endsWith(".ts") && !file.startsWith("cli/") && file !== "api/catalogue.ts")
+  // Who does a task goes by the clock, and changes no result: test/parallel sees to that.
+  .filter((file) => !file.startsWith("parallel/"))
   // The page cuts its first, rough figures short by the clock.
-  .filter((file) => file !== "page/engine/worker.ts");
+  .filter((file) => file !== "web/engine/worker.ts");
 
 describe("below the command line nothing depends on the day, the machine or the engine", () => {
   it.each([
     ["chance", "const u = Math.random();", "Math", "keyed stream"],
-    ["a logarithm", "const h = -Math.log(u);", "Math", "log of src/kernel/maths.ts"],
-    ["a power", "const p = Math.pow(x, 2);", "Math", "pow of src/kernel/maths.ts"],
-    ["a sine", "f(`${Math.sin(x)}`);", "Math", "sin of src/kernel/maths.ts"],
+    ["a logarithm", "const h = -Math.log(u);", "Math", "log of src/kernel/math/maths.ts"],
+    ["a power", "const p = Math.pow(x, 2);", "Math", "pow of src/kernel/math/maths.ts"],
+    ["a sine", "f(`${Math.sin(x)}`);", "Math", "sin of src/kernel/math/maths.ts"],
     ["Math by another name", "const { exp } = Math;", "Math", "in full"],
     ["Math by index", 'Math["exp"](1);', "Math", "in full"],
     ["a fractional exponent", "y = x ** 0.5;", "x ** 0.5", "pow"],

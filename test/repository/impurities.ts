@@ -59,7 +59,9 @@ function insteadOfPower(node: ts.BinaryExpression): string | undefined {
   const kind = node.operatorToken.kind;
   if (kind !== AsteriskAsteriskToken && kind !== AsteriskAsteriskEqualsToken) return undefined;
   const whole = node.left.getText() === "2" ? /^-?\d+$/ : /^\d+$/;
-  return whole.test(node.right.getText()) ? undefined : "use pow of src/kernel/maths.ts: engines round ** differently";
+  return whole.test(node.right.getText())
+    ? undefined
+    : "use pow of src/kernel/math/maths.ts: engines round ** differently";
 }
 
 function insteadOfName(node: ts.Identifier): string | undefined {
@@ -79,7 +81,7 @@ function insteadOfMath(node: ts.Identifier): string | undefined {
   if (!ts.isPropertyAccessExpression(parent)) return "write Math.name in full, so that this test can judge it";
   if (exactMath.has(parent.name.text)) return undefined;
   if (parent.name.text === "random") return "draw from a keyed stream; a handler declares a law instead";
-  return `use ${parent.name.text} of src/kernel/maths.ts: engines round Math.${parent.name.text} differently`;
+  return `use ${parent.name.text} of src/kernel/math/maths.ts: engines round Math.${parent.name.text} differently`;
 }
 
 /** A key or member that only happens to share a global's name: `{ process: 1 }`, `interface { Date: string }`. */

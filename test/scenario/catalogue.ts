@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
-import { formatProblem } from "../../src/notation/document/problem.js";
-import { type Catalogue, readCatalogue } from "../../src/notation/presets/presets.js";
+import { formatProblem } from "../../src/input/diagnostics/problem.js";
+import { type Catalogue, readCatalogue } from "../../src/input/presets/presets.js";
 import type { Overrides } from "../../src/scenario/overrides.js";
 import { readScenario } from "../../src/scenario/readScenario.js";
 import type { Scenario } from "../../src/scenario/scenario.js";

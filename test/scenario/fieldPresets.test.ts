@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { type Estimate, simulate, solve } from "../../src/index.js";
-import { lawOf } from "../../src/notation/laws/law.js";
-import { defaultsFrom } from "../../src/notation/presets/defaults.js";
+import { lawOf } from "../../src/input/distributions/law.js";
+import { defaultsFrom } from "../../src/input/presets/defaults.js";
 import { catalogue } from "./catalogue.js";
 
 const HOUR = 3600;

@@ -2,9 +2,9 @@ import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
 import { ARCHITECTURES, architectureNamed } from "../../src/architectures/registry.js";
-import { ACTIVITIES } from "../../src/cluster/story/lawNames.js";
-import { OWN, ownLevels } from "../../src/figures/own.js";
-import { formatProblem } from "../../src/notation/document/problem.js";
+import { ACTIVITIES } from "../../src/cluster/trace/lawNames.js";
+import { formatProblem } from "../../src/input/diagnostics/problem.js";
+import { OWN, ownLevels } from "../../src/metrics/own.js";
 import { readScenario } from "../../src/scenario/readScenario.js";
 import type { Scenario } from "../../src/scenario/scenario.js";
 import { accountsOf } from "../../src/study/work/accounts.js";
@@ -42,7 +42,7 @@ describe("every scenario that is shipped", () => {
     });
     const names = new Set(models.flatMap(({ activities }) => activities.map(({ name }) => name)));
     const untold = [...names].filter((name) => !ACTIVITIES.includes(name));
-    expect(untold, "say in src/cluster/story/lawNames.ts what each of these is called").toEqual([]);
+    expect(untold, "say in src/cluster/trace/lawNames.ts what each of these is called").toEqual([]);
   });
 
   it("has only figures that the list says the name and the meaning of", () => {
@@ -56,7 +56,7 @@ describe("every scenario that is shipped", () => {
       ];
     });
     const untold = [...new Set(figures)].filter((name) => !(name in OWN));
-    expect(untold, "say in src/figures/own.ts what each of these is").toEqual([]);
+    expect(untold, "say in src/metrics/own.ts what each of these is").toEqual([]);
   });
 
   it.each(files)("%s begins by saying what it teaches, and has a title", (file) => {

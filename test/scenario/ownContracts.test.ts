@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { formatProblem } from "../../src/notation/document/problem.js";
+import { formatProblem } from "../../src/input/diagnostics/problem.js";
 import { withOwnContracts } from "../../src/scenario/prices/ownContracts.js";
 import { readScenario } from "../../src/scenario/readScenario.js";
 import { planOf } from "../planner/ask.js";

@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { z } from "zod";
-import { loadCatalogue } from "../../src/library/catalogue.js";
-import { PLATFORMS } from "../../src/library/platforms.js";
-import { quotingPresets } from "../../src/notation/presets/presets.js";
+import { loadCatalogue } from "../../src/api/catalogue.js";
+import { PLATFORMS } from "../../src/api/platforms.js";
+import { quotingPresets } from "../../src/input/presets/presets.js";
 import { type Platform, platformNamed } from "../../src/platforms/registry.js";
-import { defaultsOf, settingPaths, withDefaults } from "../../src/platforms/settings/defaults.js";
-import { settingChangeText } from "../../src/platforms/settings/findings.js";
-import { SETTINGS } from "../../src/platforms/settings/written.js";
+import { defaultsOf, settingPaths, withDefaults } from "../../src/platforms/shared/settings/defaults.js";
+import { settingChangeText } from "../../src/platforms/shared/settings/findings.js";
+import { SETTINGS } from "../../src/platforms/shared/settings/written.js";
 import { protocolOf } from "../platforms/protocolOf.js";
 import { problems, scenario } from "./catalogue.js";
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { readYaml } from "../../src/notation/document/yamlText.js";
-import { defaultsFrom } from "../../src/notation/presets/defaults.js";
-import { namesUnder, presetText, readCatalogue, withPreset } from "../../src/notation/presets/presets.js";
+import { defaultsFrom } from "../../src/input/presets/defaults.js";
+import { namesUnder, presetText, readCatalogue, withPreset } from "../../src/input/presets/presets.js";
+import { readYaml } from "../../src/input/yaml/yamlText.js";
 import { priceListOf, priceOf } from "../../src/scenario/prices/prices.js";
 import { readScenario } from "../../src/scenario/readScenario.js";
 import { catalogue } from "./catalogue.js";

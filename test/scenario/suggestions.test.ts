@@ -2,10 +2,10 @@ import { readdirSync, readFileSync } from "node:fs";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
-import { loadCatalogue } from "../../src/library/catalogue.js";
-import { InputProblems } from "../../src/library/inputProblems.js";
-import { questionIn, stackIn } from "../../src/library/question.js";
-import type { PathPart, Problem } from "../../src/notation/document/problem.js";
+import { loadCatalogue } from "../../src/api/catalogue.js";
+import { InputProblems } from "../../src/api/inputProblems.js";
+import { questionIn, stackIn } from "../../src/api/question.js";
+import type { PathPart, Problem } from "../../src/input/diagnostics/problem.js";
 import { readScenario } from "../../src/scenario/readScenario.js";
 
 type Path = readonly PathPart[];

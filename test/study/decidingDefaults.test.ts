@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import type { Result } from "../../src/answers/result.js";
 import { simulate, solve } from "../../src/index.js";
+import type { Result } from "../../src/results/result.js";
 import { hasim } from "../cli/hasim.js";
 
 const PAIR = `architecture: active-passive

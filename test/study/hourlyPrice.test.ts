@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import type { Estimate } from "../../src/answers/result.js";
 import { compare, simulate, solve } from "../../src/index.js";
+import type { Estimate } from "../../src/results/result.js";
 import { expectRunToAgree, findAdvice } from "../planner/advice.js";
 
 const HOURS = 8766;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { Result } from "../../src/answers/result.js";
+import type { Result } from "../../src/results/result.js";
 import { assumptionsOf, designOf } from "../../src/study/answer.js";
 import { inputUncertainty } from "../../src/study/inputUncertainty.js";
 import { DEFAULT_ASK } from "../../src/study/method/ask.js";

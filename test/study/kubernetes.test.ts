@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import type { Result } from "../../src/answers/result.js";
 import { architectureNamed } from "../../src/architectures/registry.js";
-import { levelVector } from "../../src/readings/enumerate/chain.js";
-import { enumerate } from "../../src/readings/enumerate/enumerate.js";
-import { longRunMean, steadyState } from "../../src/readings/longRun/steadyState.js";
+import type { Result } from "../../src/results/result.js";
+import { levelVector } from "../../src/solvers/markov/stateSpace/chain.js";
+import { enumerate } from "../../src/solvers/markov/stateSpace/enumerate.js";
+import { longRunMean, steadyState } from "../../src/solvers/markov/steadyState/steadyState.js";
 import { answer, designOf } from "../../src/study/answer.js";
 import { DEFAULT_ASK } from "../../src/study/method/ask.js";
 import { scenario } from "../scenario/catalogue.js";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { Result } from "../../src/answers/result.js";
+import type { Result } from "../../src/results/result.js";
 import { answer, designOf } from "../../src/study/answer.js";
 import { DEFAULT_ASK } from "../../src/study/method/ask.js";
 import { scenario } from "../scenario/catalogue.js";

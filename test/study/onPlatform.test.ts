@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
-import type { Result } from "../../src/answers/result.js";
-import { loadCatalogue } from "../../src/library/catalogue.js";
+import { loadCatalogue } from "../../src/api/catalogue.js";
 import type { FaultKind } from "../../src/platforms/protocol.js";
 import type { Platform } from "../../src/platforms/registry.js";
+import type { Result } from "../../src/results/result.js";
 import { readScenario } from "../../src/scenario/readScenario.js";
 import type { Scenario } from "../../src/scenario/scenario.js";
 import { answer, designOf } from "../../src/study/answer.js";
 import { DEFAULT_ASK } from "../../src/study/method/ask.js";
-import { platformIncidents } from "../platforms/clients/play.js";
+import { platformIncidents } from "../platforms/shared/clients/play.js";
 import { problems } from "../scenario/catalogue.js";
 
 const ONE_MODE = "node: {failures: {application: {life: 30d, repair: 1h, crew: false, recovery: failover}}}";

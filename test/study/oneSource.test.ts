@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import type { Result } from "../../src/answers/result.js";
 import type { RpoResult } from "../../src/objectives/results.js";
-import { briefText } from "../../src/report/answer/briefText.js";
+import { briefText } from "../../src/report/run/briefText.js";
+import type { Result } from "../../src/results/result.js";
 import { designOf } from "../../src/study/answer.js";
 import { answered } from "../scenario/answered.js";
 import { scenario } from "../scenario/catalogue.js";

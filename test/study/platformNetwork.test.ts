@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { Role } from "../../src/cluster/vocabulary.js";
-import { masterKey } from "../../src/kernel/streams.js";
-import { Simulation } from "../../src/readings/simulate/simulation.js";
+import { masterKey } from "../../src/kernel/random/streams.js";
+import { Simulation } from "../../src/solvers/simulation/simulation.js";
 import { playExperiment } from "../../src/study/drill/experiment.js";
 import { design } from "../platforms/cuts.js";
 import { answered } from "../scenario/answered.js";

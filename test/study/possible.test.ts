@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
-import { loadCatalogue } from "../../src/library/catalogue.js";
-import { questionFrom } from "../../src/library/given.js";
-import { YEAR } from "../../src/readings/simulate/observers/observation.js";
+import { loadCatalogue } from "../../src/api/catalogue.js";
+import { questionFrom } from "../../src/api/given.js";
+import { YEAR } from "../../src/solvers/simulation/observers/observation.js";
 import { answer } from "../../src/study/answer.js";
 import { type Ask, DEFAULT_ASK } from "../../src/study/method/ask.js";
 import { hasim } from "../cli/hasim.js";
-import { streamOf } from "../kernel/estimators/coverage.js";
+import { streamOf } from "../kernel/statistics/coverage.js";
 import { impossible } from "./possible.js";
 
 loadCatalogue();

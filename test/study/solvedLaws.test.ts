@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { exactFigures } from "../../src/figures/exact.js";
-import { loadCatalogue } from "../../src/library/catalogue.js";
-import { questionIn } from "../../src/library/question.js";
-import type { PhaseChoice } from "../../src/readings/enumerate/standIns.js";
+import { loadCatalogue } from "../../src/api/catalogue.js";
+import { questionIn } from "../../src/api/question.js";
+import { exactFigures } from "../../src/metrics/exact.js";
 import { readScenario } from "../../src/scenario/readScenario.js";
+import type { PhaseChoice } from "../../src/solvers/markov/stateSpace/standIns.js";
 
 const MEAN = 10;
 

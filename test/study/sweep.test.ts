@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
+import { InputProblems } from "../../src/api/inputProblems.js";
 import { variedOf } from "../../src/cli/flags/varyFlags.js";
-import { InputProblems } from "../../src/library/inputProblems.js";
 import { placesOf } from "../../src/study/compare/sweep.js";
 import { hasim } from "../cli/hasim.js";
 

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { Check } from "../../src/answers/verify.js";
+import type { Check } from "../../src/results/verify.js";
 import type { Expectation } from "../../src/scenario/prices/expectation.js";
 import { checkExpectations } from "../../src/study/verify/verify.js";
 

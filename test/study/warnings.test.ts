@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import type { Estimate } from "../../src/answers/result.js";
-import { exactFigures } from "../../src/figures/exact.js";
-import type { Figures } from "../../src/figures/figures.js";
-import { exactly } from "../../src/kernel/estimators/estimates.js";
+import { exactly } from "../../src/kernel/statistics/estimates.js";
+import { exactFigures } from "../../src/metrics/exact.js";
+import type { Figures } from "../../src/metrics/figures.js";
+import type { Estimate } from "../../src/results/result.js";
 import { designOf } from "../../src/study/answer.js";
 import { warningsAtSight, warningsOf } from "../../src/study/warnings.js";
 import { scenario } from "../scenario/catalogue.js";

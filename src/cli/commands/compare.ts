@@ -1,11 +1,11 @@
 import type { Argv } from "yargs";
-import { compareSchema } from "../../answers/comparison.js";
-import { inJson } from "../../answers/json.js";
-import { willDo } from "../../answers/rows.js";
-import { eachAwaited, InputProblems, inputProblem } from "../../library/inputProblems.js";
+import { eachAwaited, InputProblems, inputProblem } from "../../api/inputProblems.js";
 import { briefCompare, compareText } from "../../report/comparison.js";
 import { resultCsv } from "../../report/csv.js";
 import { withSloText } from "../../report/slo.js";
+import { compareSchema } from "../../results/comparison.js";
+import { inJson } from "../../results/json.js";
+import { willDo } from "../../results/rows.js";
 import type { Overrides } from "../../scenario/overrides.js";
 import type { Question } from "../../study/answer.js";
 import { compare } from "../../study/compare/compare.js";

@@ -2,9 +2,9 @@ import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Argv } from "yargs";
-import { loadCatalogue, packageFolder } from "../../library/catalogue.js";
-import { inputProblem } from "../../library/inputProblems.js";
-import { questionIn, stackIn } from "../../library/question.js";
+import { loadCatalogue, packageFolder } from "../../api/catalogue.js";
+import { inputProblem } from "../../api/inputProblems.js";
+import { questionIn, stackIn } from "../../api/question.js";
 import { readDocument } from "../../scenario/document.js";
 import type { Overrides } from "../../scenario/overrides.js";
 import { rewritten } from "../../scenario/rewritten.js";
@@ -41,7 +41,7 @@ export async function handler(flags: Record<string, unknown>): Promise<number> {
     throw inputProblem(out, "is there already and is no page of hasim explore, so it stays", "--out another.html");
   const scenario = scenarioText(flags.scenario as string | undefined, overridesOf(flags));
   const given = JSON.stringify(scenario === undefined ? null : { setting: { scenario } }).replaceAll("<", "\\u003c");
-  const empty = readFileSync(join(packageFolder, "dist/page/hasim.html"), "utf8");
+  const empty = readFileSync(join(packageFolder, "dist/web/hasim.html"), "utf8");
   writeWhole(
     out,
     empty.replace(`${GIVEN}null`, () => GIVEN + given),

@@ -1,11 +1,11 @@
 import type { Argv } from "yargs";
+import { inputProblem } from "../../api/inputProblems.js";
 import { isClusterModel } from "../../cluster/model.js";
-import { prismModel, prismProperties } from "../../cluster/prism/prismModel.js";
-import { inputProblem } from "../../library/inputProblems.js";
-import { printable, printableJson } from "../../notation/document/printable.js";
-import { enumerate } from "../../readings/enumerate/enumerate.js";
-import { prismExplicit } from "../../readings/enumerate/prismExplicit.js";
+import { prismExplicit } from "../../exporters/prism/prismExplicit.js";
+import { prismModel, prismProperties } from "../../exporters/prism/prismModel.js";
+import { printable, printableJson } from "../../input/diagnostics/printable.js";
 import { scenarioJson } from "../../report/scenarioJson.js";
+import { enumerate } from "../../solvers/markov/stateSpace/enumerate.js";
 import type { Question } from "../../study/answer.js";
 import { askOf } from "../flags/askFlags.js";
 import { oneOf, text } from "../flags/given.js";

@@ -1,9 +1,9 @@
 import type { Argv } from "yargs";
-import { fitSchema } from "../../answers/fit.js";
-import { inJson } from "../../answers/json.js";
-import { printableAnswer } from "../../notation/document/printable.js";
+import { printableAnswer } from "../../input/diagnostics/printable.js";
 import { chartsOfFit } from "../../report/charts/chartsOf.js";
 import { fitText } from "../../report/history.js";
+import { fitSchema } from "../../results/fit.js";
+import { inJson } from "../../results/json.js";
 import { fitOf } from "../../study/history/fit.js";
 import { CHART_ENDINGS, chartAsked, writeChart } from "../chartFile.js";
 import { readSource } from "../files.js";

@@ -1,10 +1,10 @@
 import type { Argv } from "yargs";
-import { inJson } from "../../answers/json.js";
-import { importSchema } from "../../answers/review.js";
-import { inputProblem } from "../../library/inputProblems.js";
+import { inputProblem } from "../../api/inputProblems.js";
+import { quoted } from "../../report/format/groundsText.js";
+import { wrapped } from "../../report/format/layout.js";
 import { understoodText } from "../../report/review/reviewText.js";
-import { quoted } from "../../report/words/groundsText.js";
-import { wrapped } from "../../report/words/layout.js";
+import { inJson } from "../../results/json.js";
+import { importSchema } from "../../results/review.js";
 import { ENVIRONMENTS, type EnvironmentName } from "../../scenario/environment/environmentSchema.js";
 import { chooseEnvironment, importSystem } from "../../study/review/imported.js";
 import { oneOf, text, yesNo } from "../flags/given.js";

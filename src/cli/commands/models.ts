@@ -1,7 +1,7 @@
 import type { Argv } from "yargs";
-import { loadCatalogue } from "../../library/catalogue.js";
-import { inputProblem } from "../../library/inputProblems.js";
-import { type Preset, presetText } from "../../notation/presets/presets.js";
+import { loadCatalogue } from "../../api/catalogue.js";
+import { inputProblem } from "../../api/inputProblems.js";
+import { type Preset, presetText } from "../../input/presets/presets.js";
 import { PLATFORMS, type Platform, platformNamed } from "../../platforms/registry.js";
 import { Exit } from "../terminal/exit.js";
 

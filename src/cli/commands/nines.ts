@@ -1,10 +1,10 @@
 import type { Argv } from "yargs";
-import { inJson } from "../../answers/json.js";
-import { ninesSchema } from "../../answers/nines.js";
-import { inputProblem } from "../../library/inputProblems.js";
-import { parseMoneyRate } from "../../notation/units/money.js";
-import { parseAvailability } from "../../notation/units/timeShare.js";
+import { inputProblem } from "../../api/inputProblems.js";
+import { parseMoneyRate } from "../../input/units/money.js";
+import { parseAvailability } from "../../input/units/timeShare.js";
 import { ninesTable, ninesText } from "../../report/nines.js";
+import { inJson } from "../../results/json.js";
+import { ninesSchema } from "../../results/nines.js";
 import { parseFlag } from "../flags/given.js";
 import { textStyle } from "../flags/outputFlags.js";
 import { Exit } from "../terminal/exit.js";

@@ -1,8 +1,8 @@
 import type { Argv } from "yargs";
-import { jsonText } from "../../answers/json.js";
-import { inputProblem } from "../../library/inputProblems.js";
-import { nearest } from "../../notation/document/nearest.js";
+import { inputProblem } from "../../api/inputProblems.js";
+import { nearest } from "../../input/diagnostics/nearest.js";
 import { traceText } from "../../report/drill/storyText.js";
+import { jsonText } from "../../results/json.js";
 import { originsIn, type Trace, traceExperiment, traceOutage } from "../../study/drill/trace.js";
 import { whole } from "../flags/given.js";
 import { overridesOf, withScenarioFlags } from "../flags/scenarioFlags.js";

@@ -1,10 +1,10 @@
 import type { Argv } from "yargs";
-import type { Check } from "../../answers/verify.js";
+import { InputProblems, inputProblem, problemsIn } from "../../api/inputProblems.js";
+import { verifying, verifyingAsk } from "../../api/verifying.js";
+import { printable, printableJson } from "../../input/diagnostics/printable.js";
+import type { Problem } from "../../input/diagnostics/problem.js";
 import { resultsOf } from "../../kernel/tasks/task.js";
-import { InputProblems, inputProblem, problemsIn } from "../../library/inputProblems.js";
-import { verifying, verifyingAsk } from "../../library/verifying.js";
-import { printable, printableJson } from "../../notation/document/printable.js";
-import type { Problem } from "../../notation/document/problem.js";
+import type { Check } from "../../results/verify.js";
 import { DEFAULT_ASK } from "../../study/method/ask.js";
 import { readText } from "../files.js";
 import { whole } from "../flags/given.js";

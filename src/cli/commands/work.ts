@@ -1,12 +1,12 @@
 import type { Argv } from "yargs";
-import { inputProblem } from "../../library/inputProblems.js";
-import { counted } from "../../notation/words/said.js";
-import { build } from "../../pool/order.js";
-import { Workshop } from "../../pool/queue/workshop.js";
-import { cores } from "../../pool/threads.js";
-import { joined, newsText, say } from "../computing/queueNews.js";
+import { inputProblem } from "../../api/inputProblems.js";
+import { counted } from "../../input/format/said.js";
+import { build } from "../../parallel/order.js";
+import { Workshop } from "../../parallel/queue/workshop.js";
+import { cores } from "../../parallel/threads.js";
 import { text } from "../flags/given.js";
 import { POOL_FLAGS, queueOf, workersOf } from "../flags/poolFlags.js";
+import { joined, newsText, say } from "../parallel/queueNews.js";
 import { Exit } from "../terminal/exit.js";
 
 export const command = "work";

@@ -1,9 +1,9 @@
 import type { Argv } from "yargs";
-import { ACTIVITIES } from "../../cluster/story/lawNames.js";
-import { eachOf, inputProblem } from "../../library/inputProblems.js";
-import { nearest } from "../../notation/document/nearest.js";
-import { parseDuration } from "../../notation/units/duration.js";
-import { parseShare } from "../../notation/units/share.js";
+import { eachOf, inputProblem } from "../../api/inputProblems.js";
+import { ACTIVITIES } from "../../cluster/trace/lawNames.js";
+import { nearest } from "../../input/diagnostics/nearest.js";
+import { parseDuration } from "../../input/units/duration.js";
+import { parseShare } from "../../input/units/share.js";
 import { type Ask, DEFAULT_ASK, MAX_REPLICATIONS, type TimeLimit } from "../../study/method/ask.js";
 import { progressLine } from "../terminal/progress.js";
 import { oneOf, parseFlag, text, whole } from "./given.js";

@@ -1,6 +1,6 @@
 import type { Argv } from "yargs";
-import { inputProblem } from "../../library/inputProblems.js";
-import { quote } from "../../notation/document/problem.js";
+import { inputProblem } from "../../api/inputProblems.js";
+import { quote } from "../../input/diagnostics/problem.js";
 import { text } from "./given.js";
 
 /** Adds the day from which on times are told as dates. */

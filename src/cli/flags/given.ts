@@ -1,8 +1,8 @@
-import { inputProblem } from "../../library/inputProblems.js";
-import { alike } from "../../notation/document/keys.js";
-import { quote } from "../../notation/document/problem.js";
-import { stripCountedNoun } from "../../notation/document/scalars.js";
-import { type Parsed, resolveAmbiguity } from "../../notation/units/quantity.js";
+import { inputProblem } from "../../api/inputProblems.js";
+import { quote } from "../../input/diagnostics/problem.js";
+import { alike } from "../../input/document/keys.js";
+import { stripCountedNoun } from "../../input/document/scalars.js";
+import { type Parsed, resolveAmbiguity } from "../../input/units/quantity.js";
 import type { Overrides } from "../../scenario/overrides.js";
 import { printInputWarnings } from "../terminal/warn.js";
 

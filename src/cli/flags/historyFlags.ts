@@ -1,9 +1,9 @@
 import type { Argv } from "yargs";
-import { IMPACTS } from "../../imports/outages/history.js";
-import { type HistoryOptions, ROLES } from "../../imports/outages/options.js";
-import { parseThreshold } from "../../imports/outages/severity.js";
-import { inputProblem } from "../../library/inputProblems.js";
-import { DATE_ORDERS } from "../../notation/dates/moment.js";
+import { inputProblem } from "../../api/inputProblems.js";
+import { IMPACTS } from "../../importers/outages/history.js";
+import { type HistoryOptions, ROLES } from "../../importers/outages/options.js";
+import { parseThreshold } from "../../importers/outages/severity.js";
+import { DATE_ORDERS } from "../../input/dates/moment.js";
 import { oneOf, text, yesNo } from "./given.js";
 
 type Flags = Readonly<Record<string, unknown>>;

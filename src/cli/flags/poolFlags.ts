@@ -1,8 +1,8 @@
 import type { Argv } from "yargs";
-import { inputProblem } from "../../library/inputProblems.js";
-import { type Address, addressOf } from "../../pool/queue/address.js";
-import { MOST_THREADS } from "../../pool/threads.js";
-import type { OF_COMPUTING } from "../computing/call.js";
+import { inputProblem } from "../../api/inputProblems.js";
+import { type Address, addressOf } from "../../parallel/queue/address.js";
+import { MOST_THREADS } from "../../parallel/threads.js";
+import type { OF_COMPUTING } from "../parallel/call.js";
 import { text, whole } from "./given.js";
 
 /** Flags that say who computes. None of them changes a byte of the answer. */

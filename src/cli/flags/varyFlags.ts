@@ -1,10 +1,10 @@
 import type { z } from "zod";
-import type { Varied } from "../../answers/sweep.js";
-import { inputProblem } from "../../library/inputProblems.js";
-import { type Forms, formsOf } from "../../notation/document/forms.js";
-import { alike } from "../../notation/document/keys.js";
-import { quote } from "../../notation/document/problem.js";
-import { describeAmbiguity } from "../../notation/units/quantity.js";
+import { inputProblem } from "../../api/inputProblems.js";
+import { quote } from "../../input/diagnostics/problem.js";
+import { type Forms, formsOf } from "../../input/document/forms.js";
+import { alike } from "../../input/document/keys.js";
+import { describeAmbiguity } from "../../input/units/quantity.js";
+import type { Varied } from "../../results/sweep.js";
 import { scenarioSchema } from "../../scenario/schema.js";
 import { printInputWarnings } from "../terminal/warn.js";
 import { textsOf } from "./given.js";

@@ -1,6 +1,6 @@
-import { complaintOf, fieldOf, scenarioText } from "../../library/init/answers.js";
-import { AIMS, type Aim, type Option, STEPS, type Step } from "../../library/init/steps.js";
-import type { Field } from "../../notation/document/commentedYaml.js";
+import { complaintOf, fieldOf, scenarioText } from "../../api/init/answers.js";
+import { AIMS, type Aim, type Option, STEPS, type Step } from "../../api/init/steps.js";
+import type { Field } from "../../input/yaml/commentedYaml.js";
 
 /** Whoever puts the questions: a terminal, or a test. */
 export interface Asker {

@@ -1,11 +1,11 @@
 import { z } from "zod";
-import { compareSchema } from "../../answers/comparison.js";
-import { forecast } from "../../answers/forecast.js";
-import { planSchema } from "../../answers/plan.js";
-import { problemsSchema } from "../../answers/problems.js";
-import { resultSchema } from "../../answers/result.js";
-import { importSchema } from "../../answers/review.js";
-import { estimate } from "../../figures/forms.js";
+import { estimate } from "../../metrics/forms.js";
+import { compareSchema } from "../../results/comparison.js";
+import { forecast } from "../../results/forecast.js";
+import { planSchema } from "../../results/plan.js";
+import { problemsSchema } from "../../results/problems.js";
+import { resultSchema } from "../../results/result.js";
+import { importSchema } from "../../results/review.js";
 import { helpOf } from "../flags/scenarioFlags.js";
 import { SLO_HELP } from "../flags/sloFlags.js";
 

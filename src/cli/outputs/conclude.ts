@@ -1,8 +1,8 @@
 import { writeFileSync } from "node:fs";
-import { InputProblems, problemsIn } from "../../library/inputProblems.js";
-import { printableAnswer, printableJson } from "../../notation/document/printable.js";
-import type { Problem } from "../../notation/document/problem.js";
-import type { Style } from "../../report/words/layout.js";
+import { InputProblems, problemsIn } from "../../api/inputProblems.js";
+import { printableAnswer, printableJson } from "../../input/diagnostics/printable.js";
+import type { Problem } from "../../input/diagnostics/problem.js";
+import type { Style } from "../../report/format/layout.js";
 import { textStyle } from "../flags/outputFlags.js";
 
 /** Something to be written, or nothing where it was not asked for. */

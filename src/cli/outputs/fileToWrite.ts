@@ -1,7 +1,7 @@
 import { accessSync, constants, existsSync, fstatSync, statfsSync, statSync } from "node:fs";
 import { dirname, extname, join } from "node:path";
-import { inputProblem } from "../../library/inputProblems.js";
-import { quoted } from "../../report/words/groundsText.js";
+import { inputProblem } from "../../api/inputProblems.js";
+import { quoted } from "../../report/format/groundsText.js";
 import { isSamePlace, type Place, placeOf, reasonOf } from "./place.js";
 
 type Flags = Readonly<Record<string, unknown>>;

@@ -16,7 +16,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { dirname, join } from "node:path";
-import { inputProblem } from "../../library/inputProblems.js";
+import { inputProblem } from "../../api/inputProblems.js";
 import { Exit } from "../terminal/exit.js";
 import { type Place, placeOf, reasonOf } from "./place.js";
 

@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
+import { InputProblems } from "../../api/inputProblems.js";
 import { OTHER_NAMES } from "../../architectures/registry.js";
-import { InputProblems } from "../../library/inputProblems.js";
-import { alike } from "../../notation/document/keys.js";
-import { type OtherNames, writingsOfWords } from "../../notation/document/synonyms.js";
+import { alike } from "../../input/document/keys.js";
+import { type OtherNames, writingsOfWords } from "../../input/document/synonyms.js";
 import { OTHER_NAMES as PLATFORM_NAMES } from "../../platforms/registry.js";
 import { sparesIn } from "../../scenario/sparesNamed.js";
 

@@ -1,9 +1,9 @@
 import { existsSync } from "node:fs";
-import { type InputProblems, inputProblem } from "../../library/inputProblems.js";
-import { alike } from "../../notation/document/keys.js";
-import { nearest } from "../../notation/document/nearest.js";
-import { quote } from "../../notation/document/problem.js";
-import { quoted } from "../../report/words/groundsText.js";
+import { type InputProblems, inputProblem } from "../../api/inputProblems.js";
+import { nearest } from "../../input/diagnostics/nearest.js";
+import { quote } from "../../input/diagnostics/problem.js";
+import { alike } from "../../input/document/keys.js";
+import { quoted } from "../../report/format/groundsText.js";
 
 type Flags = Readonly<Record<string, unknown>>;
 

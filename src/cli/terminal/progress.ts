@@ -1,6 +1,6 @@
 import { writeSync } from "node:fs";
-import { duration } from "../../notation/words/numbers.js";
-import { YEAR } from "../../readings/simulate/observers/observation.js";
+import { duration } from "../../input/format/numbers.js";
+import { YEAR } from "../../solvers/simulation/observers/observation.js";
 import type { Progress, SoFar } from "../../study/method/ask.js";
 import { Exit } from "./exit.js";
 

@@ -1,4 +1,4 @@
-import { alike } from "../../notation/document/keys.js";
+import { alike } from "../../input/document/keys.js";
 
 /** What is taken for the address of a server wherever it stands, well formed or not. */
 const ADDRESSES = [

@@ -1,7 +1,7 @@
-import { printable } from "../../notation/document/printable.js";
-import { formatProblem, type Problem } from "../../notation/document/problem.js";
+import { printable } from "../../input/diagnostics/printable.js";
+import { formatProblem, type Problem } from "../../input/diagnostics/problem.js";
 import { AMBIGUOUS_INPUT } from "../../study/inputWarnings.js";
-import { wordsOfCall } from "../computing/call.js";
+import { wordsOfCall } from "../parallel/call.js";
 
 /** The lines already printed, by the call they were printed for: a command reads its scenario several times. */
 const printed = new WeakMap<object, Set<string>>();

@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { block, duration } from "../../notation/document/fields.js";
-import type { Finding } from "../../notation/document/problem.js";
-import { formatDuration } from "../../notation/units/duration.js";
+import type { Finding } from "../../input/diagnostics/problem.js";
+import { block, duration } from "../../input/document/fields.js";
+import { formatDuration } from "../../input/units/duration.js";
 import { section } from "../section.js";
 
 /** Work that begins at set times and has to be done by others. Seconds. */

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { block, ratio, share } from "../../notation/document/fields.js";
-import type { Finding } from "../../notation/document/problem.js";
+import type { Finding } from "../../input/diagnostics/problem.js";
+import { block, ratio, share } from "../../input/document/fields.js";
 import { section } from "../section.js";
 import type { PricedDocument, PriceProfile } from "./priceProfile.js";
 import { needsDemand } from "./streamSection.js";

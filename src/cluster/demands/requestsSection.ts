@@ -1,8 +1,8 @@
 import type { z } from "zod";
-import { log } from "../../kernel/maths.js";
-import { block, duration } from "../../notation/document/fields.js";
-import type { Finding } from "../../notation/document/problem.js";
-import { formatDuration } from "../../notation/units/duration.js";
+import type { Finding } from "../../input/diagnostics/problem.js";
+import { block, duration } from "../../input/document/fields.js";
+import { formatDuration } from "../../input/units/duration.js";
+import { log } from "../../kernel/math/maths.js";
 import { section } from "../section.js";
 import { needsDemand } from "./streamSection.js";
 

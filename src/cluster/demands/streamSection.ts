@@ -1,6 +1,6 @@
 import type { z } from "zod";
-import { block, duration } from "../../notation/document/fields.js";
-import type { Finding } from "../../notation/document/problem.js";
+import type { Finding } from "../../input/diagnostics/problem.js";
+import { block, duration } from "../../input/document/fields.js";
 import { section } from "../section.js";
 
 /** Work that waits while nobody does it, and has to be caught up with. */

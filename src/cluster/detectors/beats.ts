@@ -1,7 +1,7 @@
-import type { Law } from "../../kernel/law.js";
-import { residualByHazard } from "../../kernel/laws/made/residual.js";
-import { requirePositive } from "../../kernel/laws/parameter.js";
-import { log } from "../../kernel/maths.js";
+import { residualByHazard } from "../../kernel/distributions/composite/residual.js";
+import type { Law } from "../../kernel/distributions/law.js";
+import { requirePositive } from "../../kernel/distributions/parameter.js";
+import { log } from "../../kernel/math/maths.js";
 import { withRecipe } from "../../kernel/tasks/recipes.js";
 
 /** A law over whole heartbeats: after how many of them something happens (N ≥ 1). */

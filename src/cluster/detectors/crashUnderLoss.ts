@@ -1,6 +1,6 @@
-import type { Law } from "../../kernel/law.js";
-import { mixture } from "../../kernel/laws/made/mixture.js";
-import { uniform } from "../../kernel/laws/uniform.js";
+import { mixture } from "../../kernel/distributions/composite/mixture.js";
+import type { Law } from "../../kernel/distributions/law.js";
+import { uniform } from "../../kernel/distributions/uniform.js";
 import { type LossSetting, runInProgress } from "./falseSuspicion.js";
 
 /**

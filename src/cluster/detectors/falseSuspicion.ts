@@ -1,4 +1,4 @@
-import { expm1, log, log1p } from "../../kernel/maths.js";
+import { expm1, log, log1p } from "../../kernel/math/maths.js";
 import { withRecipe } from "../../kernel/tasks/recipes.js";
 import { type Beats, type FalseSuspicion, lawOfBeats, never } from "./beats.js";
 

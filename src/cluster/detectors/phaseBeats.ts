@@ -1,4 +1,4 @@
-import { log, log1p } from "../../kernel/maths.js";
+import { log, log1p } from "../../kernel/math/maths.js";
 import type { Beats } from "./beats.js";
 
 /** A walk over a few states, one step a heartbeat, that ends when it leaves them. */

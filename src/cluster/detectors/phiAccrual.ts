@@ -1,5 +1,5 @@
-import { exp, log1p } from "../../kernel/maths.js";
-import { inverseLogNormalSurvivalTail } from "../../kernel/special/distributions.js";
+import { exp, log1p } from "../../kernel/math/maths.js";
+import { inverseLogNormalSurvivalTail } from "../../kernel/math/special/distributions.js";
 
 /**
  * The phi accrual detector (Hayashibara, Défago, Yared, Katayama, SRDS 2004) suspects when φ = −log₁₀ P(a heartbeat comes

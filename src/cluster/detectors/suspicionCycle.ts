@@ -1,4 +1,4 @@
-import type { Law } from "../../kernel/law.js";
+import type { Law } from "../../kernel/distributions/law.js";
 import { withRecipe } from "../../kernel/tasks/recipes.js";
 import { type Beats, type FalseSuspicion, lawOfBeats } from "./beats.js";
 import { detectionAfterRuns } from "./crashUnderLoss.js";

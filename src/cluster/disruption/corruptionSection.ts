@@ -1,7 +1,7 @@
 import type { z } from "zod";
-import { block } from "../../notation/document/fields.js";
-import { lawOf, lifeOf } from "../../notation/laws/law.js";
-import { law, life } from "../../notation/laws/lawNotation.js";
+import { lawOf, lifeOf } from "../../input/distributions/law.js";
+import { law, life } from "../../input/distributions/lawNotation.js";
+import { block } from "../../input/document/fields.js";
 import { section } from "../section.js";
 import type { DisruptionSpec } from "./disruptionSpec.js";
 

@@ -1,4 +1,4 @@
-import type { Law } from "../../kernel/law.js";
+import type { Law } from "../../kernel/distributions/law.js";
 import type { Phase } from "../vocabulary.js";
 import type { DisruptionClass } from "./disruptionClass.js";
 

@@ -1,8 +1,8 @@
 import { z } from "zod";
-import { block, share } from "../../notation/document/fields.js";
-import type { Finding } from "../../notation/document/problem.js";
-import { lawOf, lifeOf } from "../../notation/laws/law.js";
-import { law, life } from "../../notation/laws/lawNotation.js";
+import type { Finding } from "../../input/diagnostics/problem.js";
+import { lawOf, lifeOf } from "../../input/distributions/law.js";
+import { law, life } from "../../input/distributions/lawNotation.js";
+import { block, share } from "../../input/document/fields.js";
 import { type Ground, section } from "../section.js";
 import type { Phase } from "../vocabulary.js";
 import type { DisruptionClass } from "./disruptionClass.js";

@@ -1,6 +1,6 @@
 import type { Activity } from "../../kernel/assembly/part.js";
-import type { Law } from "../../kernel/law.js";
-import { deterministic } from "../../kernel/laws/deterministic.js";
+import { deterministic } from "../../kernel/distributions/deterministic.js";
+import type { Law } from "../../kernel/distributions/law.js";
 import type { ClusterBench, ClusterPart } from "../clusterPart.js";
 import type { NodeId } from "../ids.js";
 import type { Fault } from "../node/fault.js";

@@ -1,4 +1,4 @@
-import type { Law } from "../../kernel/law.js";
+import type { Law } from "../../kernel/distributions/law.js";
 import type { ClusterBench, ClusterPart } from "../clusterPart.js";
 import type { NodeId } from "../ids.js";
 import { become, hold, release } from "../node/nodes.js";

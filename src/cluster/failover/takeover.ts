@@ -1,5 +1,5 @@
 import type { Activity, Choice } from "../../kernel/assembly/part.js";
-import type { Law } from "../../kernel/law.js";
+import type { Law } from "../../kernel/distributions/law.js";
 import type { ClusterBench, ClusterPart } from "../clusterPart.js";
 import type { NodeId } from "../ids.js";
 import { become, hold, release } from "../node/nodes.js";

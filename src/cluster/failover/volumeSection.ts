@@ -1,11 +1,11 @@
 import { z } from "zod";
-import type { Law } from "../../kernel/law.js";
-import { immediate } from "../../kernel/laws/immediate.js";
-import { uniform } from "../../kernel/laws/uniform.js";
-import { block, data, dataRate } from "../../notation/document/fields.js";
-import type { Finding } from "../../notation/document/problem.js";
-import { lawOf } from "../../notation/laws/law.js";
-import { law } from "../../notation/laws/lawNotation.js";
+import type { Finding } from "../../input/diagnostics/problem.js";
+import { lawOf } from "../../input/distributions/law.js";
+import { law } from "../../input/distributions/lawNotation.js";
+import { block, data, dataRate } from "../../input/document/fields.js";
+import { immediate } from "../../kernel/distributions/immediate.js";
+import type { Law } from "../../kernel/distributions/law.js";
+import { uniform } from "../../kernel/distributions/uniform.js";
 import { section } from "../section.js";
 import { servesEverywhere, type Traits } from "../traits.js";
 

@@ -1,4 +1,4 @@
-import type { Law } from "../../kernel/law.js";
+import type { Law } from "../../kernel/distributions/law.js";
 
 /** How a group makes sure that a node it has lost is off before it takes over what that node did. */
 export interface FencingSpec {

@@ -1,5 +1,5 @@
 import { oneOf } from "../../kernel/assembly/part.js";
-import { immediate } from "../../kernel/laws/immediate.js";
+import { immediate } from "../../kernel/distributions/immediate.js";
 import type { ClusterPart } from "../clusterPart.js";
 import type { FaultId, NodeId } from "../ids.js";
 import { become } from "../node/nodes.js";

@@ -1,11 +1,11 @@
 import { z } from "zod";
-import { immediate } from "../../kernel/laws/immediate.js";
-import { block, count } from "../../notation/document/fields.js";
-import { nearest } from "../../notation/document/nearest.js";
-import type { Finding, PathPart } from "../../notation/document/problem.js";
-import { quote } from "../../notation/document/problem.js";
-import { lawOf } from "../../notation/laws/law.js";
-import { lasting, law } from "../../notation/laws/lawNotation.js";
+import { nearest } from "../../input/diagnostics/nearest.js";
+import type { Finding, PathPart } from "../../input/diagnostics/problem.js";
+import { quote } from "../../input/diagnostics/problem.js";
+import { lawOf } from "../../input/distributions/law.js";
+import { lasting, law } from "../../input/distributions/lawNotation.js";
+import { block, count } from "../../input/document/fields.js";
+import { immediate } from "../../kernel/distributions/immediate.js";
 import type { DisruptionSpec } from "../disruption/disruptionSpec.js";
 import { type About, section, type Warning } from "../section.js";
 import type { MaintenanceSpec } from "./maintenanceSpec.js";

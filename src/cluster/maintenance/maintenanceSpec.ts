@@ -1,4 +1,4 @@
-import type { Law } from "../../kernel/law.js";
+import type { Law } from "../../kernel/distributions/law.js";
 import type { FaultId } from "../ids.js";
 
 /** Planned work for which one node after another is taken down, or a few at once. */

@@ -1,4 +1,4 @@
-import type { Law } from "../../kernel/law.js";
+import type { Law } from "../../kernel/distributions/law.js";
 import type { MaintenanceSpec, NodeWork } from "./maintenanceSpec.js";
 
 /** What of a class of nodes matters here. */

@@ -1,4 +1,4 @@
-import { immediate } from "../../kernel/laws/immediate.js";
+import { immediate } from "../../kernel/distributions/immediate.js";
 import type { FencingSpec } from "../fencing/fencingSpec.js";
 import type { NetworkSpec } from "../network/networkSpec.js";
 import type { PartitionKind } from "../network/partitions.js";

@@ -1,4 +1,4 @@
-import type { Law } from "../../kernel/law.js";
+import type { Law } from "../../kernel/distributions/law.js";
 import type { GilbertElliott } from "../detectors/gilbertElliott.js";
 import type { PartitionKind, Sides } from "./partitions.js";
 

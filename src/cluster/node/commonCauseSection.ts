@@ -1,10 +1,10 @@
 import { z } from "zod";
-import type { Law } from "../../kernel/law.js";
-import { block, share } from "../../notation/document/fields.js";
-import type { Finding } from "../../notation/document/problem.js";
-import { lifeOf } from "../../notation/laws/law.js";
-import { law, life } from "../../notation/laws/lawNotation.js";
-import type { Defaults } from "../../notation/presets/defaults.js";
+import type { Finding } from "../../input/diagnostics/problem.js";
+import { lifeOf } from "../../input/distributions/law.js";
+import { law, life } from "../../input/distributions/lawNotation.js";
+import { block, share } from "../../input/document/fields.js";
+import type { Defaults } from "../../input/presets/defaults.js";
+import type { Law } from "../../kernel/distributions/law.js";
 import { section } from "../section.js";
 import type { RepairSpec } from "./repairSpec.js";
 

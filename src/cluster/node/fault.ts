@@ -1,5 +1,5 @@
-import type { Law } from "../../kernel/law.js";
-import { inTurn } from "../../kernel/laws/made/sum.js";
+import { inTurn } from "../../kernel/distributions/composite/sum.js";
+import type { Law } from "../../kernel/distributions/law.js";
 import type { DisruptionClass } from "../disruption/disruptionClass.js";
 import type { FaultId } from "../ids.js";
 import type { Plant } from "../plant.js";

@@ -1,4 +1,4 @@
-import type { Law } from "../../kernel/law.js";
+import type { Law } from "../../kernel/distributions/law.js";
 
 /** What a repair takes, and from whom. */
 export interface RepairSpec {

@@ -1,5 +1,5 @@
-import type { Law } from "../../kernel/law.js";
-import { exponential } from "../../kernel/laws/exponential.js";
+import { exponential } from "../../kernel/distributions/exponential.js";
+import type { Law } from "../../kernel/distributions/law.js";
 import type { FaultId, NodeId } from "../ids.js";
 import type { Plant } from "../plant.js";
 import type { FailureModeSpec } from "../spec.js";

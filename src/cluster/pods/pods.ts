@@ -1,4 +1,4 @@
-import type { Law } from "../../kernel/law.js";
+import type { Law } from "../../kernel/distributions/law.js";
 import type { Cluster } from "../cluster.js";
 import type { ClusterPart } from "../clusterPart.js";
 import type { FaultId, NodeId, SlotId } from "../ids.js";

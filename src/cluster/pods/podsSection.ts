@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { block, count } from "../../notation/document/fields.js";
-import type { Finding } from "../../notation/document/problem.js";
+import type { Finding } from "../../input/diagnostics/problem.js";
+import { block, count } from "../../input/document/fields.js";
 import { hasNodeWork, type Planned } from "../maintenance/partReplacements.js";
 import { section } from "../section.js";
 import { type WrittenDomain, zonesIn } from "../site/sitesSection.js";

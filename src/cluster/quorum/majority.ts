@@ -1,4 +1,4 @@
-import { betaI } from "../../kernel/special/distributions.js";
+import { betaI } from "../../kernel/math/special/distributions.js";
 
 /** More than half: ⌊n/2⌋ + 1 of n equal votes. */
 export function majority(votes: number): number {

@@ -1,4 +1,4 @@
-import type { Law } from "../../kernel/law.js";
+import type { Law } from "../../kernel/distributions/law.js";
 import type { WireSpec } from "../network/networkSpec.js";
 import type { QdeviceSettings, VotequorumSettings } from "./corosync/votequorumRules.js";
 

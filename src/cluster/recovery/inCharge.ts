@@ -1,4 +1,4 @@
-import type { Law } from "../../kernel/law.js";
+import type { Law } from "../../kernel/distributions/law.js";
 import type { NodeId, OriginId } from "../ids.js";
 import { become, hold, release } from "../node/nodes.js";
 import { isIn } from "../site/sitesSpec.js";

@@ -1,4 +1,4 @@
-import type { Law } from "../../kernel/law.js";
+import type { Law } from "../../kernel/distributions/law.js";
 import type { Phase } from "../vocabulary.js";
 
 /** What is done to have another site serve, in this order unless told otherwise. */

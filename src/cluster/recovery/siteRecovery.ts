@@ -1,4 +1,4 @@
-import type { Law } from "../../kernel/law.js";
+import type { Law } from "../../kernel/distributions/law.js";
 import type { ClusterPart } from "../clusterPart.js";
 import { nodesFrom } from "../failover/near.js";
 import { DISRUPTION_OF, sitesWithNodes } from "../site/sitesSpec.js";

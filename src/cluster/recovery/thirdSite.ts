@@ -1,4 +1,4 @@
-import type { Finding } from "../../notation/document/problem.js";
+import type { Finding } from "../../input/diagnostics/problem.js";
 import { domainNamed, domainNames, nodesIn, type WrittenDomain } from "../site/sitesSection.js";
 
 /** What of a scenario says who decides that the other site takes over. */

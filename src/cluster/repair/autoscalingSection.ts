@@ -1,9 +1,9 @@
 import type { z } from "zod";
-import type { Law } from "../../kernel/law.js";
-import { block, share } from "../../notation/document/fields.js";
-import type { Finding } from "../../notation/document/problem.js";
-import { lawOf } from "../../notation/laws/law.js";
-import { law } from "../../notation/laws/lawNotation.js";
+import type { Finding } from "../../input/diagnostics/problem.js";
+import { lawOf } from "../../input/distributions/law.js";
+import { law } from "../../input/distributions/lawNotation.js";
+import { block, share } from "../../input/document/fields.js";
+import type { Law } from "../../kernel/distributions/law.js";
 import { section, type Warning } from "../section.js";
 import { everyDomain, type WrittenDomain } from "../site/sitesSection.js";
 import type { SitesSpec } from "../site/sitesSpec.js";

@@ -1,6 +1,6 @@
-import type { Law } from "../../kernel/law.js";
-import { mixture } from "../../kernel/laws/made/mixture.js";
-import { inTurn } from "../../kernel/laws/made/sum.js";
+import { mixture } from "../../kernel/distributions/composite/mixture.js";
+import { inTurn } from "../../kernel/distributions/composite/sum.js";
+import type { Law } from "../../kernel/distributions/law.js";
 import type { BackupSpec } from "./backupSection.js";
 
 /** Returns the time to restore data when the first attempt can fail, and is then repeated from another copy. */

@@ -1,8 +1,8 @@
 import type { z } from "zod";
-import type { Law } from "../../kernel/law.js";
-import { block, share } from "../../notation/document/fields.js";
-import { lawOf } from "../../notation/laws/law.js";
-import { law } from "../../notation/laws/lawNotation.js";
+import { lawOf } from "../../input/distributions/law.js";
+import { law } from "../../input/distributions/lawNotation.js";
+import { block, share } from "../../input/document/fields.js";
+import type { Law } from "../../kernel/distributions/law.js";
 import { section } from "../section.js";
 
 /** Mistakes of those who mend nodes. */

@@ -1,8 +1,8 @@
 import { z } from "zod";
-import { block, count, share } from "../../notation/document/fields.js";
-import { lawOf } from "../../notation/laws/law.js";
-import { law } from "../../notation/laws/lawNotation.js";
-import type { Defaults } from "../../notation/presets/defaults.js";
+import { lawOf } from "../../input/distributions/law.js";
+import { law } from "../../input/distributions/lawNotation.js";
+import { block, count, share } from "../../input/document/fields.js";
+import type { Defaults } from "../../input/presets/defaults.js";
 import type { RestartSpec } from "../node/repairSpec.js";
 
 const restart = block({

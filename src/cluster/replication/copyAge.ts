@@ -1,10 +1,10 @@
-import type { Law } from "../../kernel/law.js";
-import { exponential } from "../../kernel/laws/exponential.js";
-import { immediate } from "../../kernel/laws/immediate.js";
-import { mixture } from "../../kernel/laws/made/mixture.js";
-import { shifted } from "../../kernel/laws/made/shifted.js";
-import { uniform } from "../../kernel/laws/uniform.js";
-import { exp, log1p } from "../../kernel/maths.js";
+import { mixture } from "../../kernel/distributions/composite/mixture.js";
+import { shifted } from "../../kernel/distributions/composite/shifted.js";
+import { exponential } from "../../kernel/distributions/exponential.js";
+import { immediate } from "../../kernel/distributions/immediate.js";
+import type { Law } from "../../kernel/distributions/law.js";
+import { uniform } from "../../kernel/distributions/uniform.js";
+import { exp, log1p } from "../../kernel/math/maths.js";
 import type { LineSpec } from "./line.js";
 
 /** Equal shares of a law of cuts, each of which its middle stands for. */

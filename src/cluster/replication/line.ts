@@ -1,11 +1,11 @@
 import { z } from "zod";
-import type { Law } from "../../kernel/law.js";
-import { exponential } from "../../kernel/laws/exponential.js";
-import { block, share } from "../../notation/document/fields.js";
-import type { Finding } from "../../notation/document/problem.js";
-import { lawOf, lifeOf } from "../../notation/laws/law.js";
-import { law, life } from "../../notation/laws/lawNotation.js";
-import type { Defaults } from "../../notation/presets/defaults.js";
+import type { Finding } from "../../input/diagnostics/problem.js";
+import { lawOf, lifeOf } from "../../input/distributions/law.js";
+import { law, life } from "../../input/distributions/lawNotation.js";
+import { block, share } from "../../input/document/fields.js";
+import type { Defaults } from "../../input/presets/defaults.js";
+import { exponential } from "../../kernel/distributions/exponential.js";
+import type { Law } from "../../kernel/distributions/law.js";
 
 /** The line to a copy that is elsewhere, and how it is cut. */
 export interface LineSpec {

@@ -1,5 +1,5 @@
-import type { Finding } from "../../notation/document/problem.js";
-import type { LawNotation } from "../../notation/laws/lawNotation.js";
+import type { Finding } from "../../input/diagnostics/problem.js";
+import type { LawNotation } from "../../input/distributions/lawNotation.js";
 import type { About } from "../section.js";
 import { nodesIn, type WrittenDomain } from "../site/sitesSection.js";
 import { keepsCopies, servesEverywhere, spansSites } from "../traits.js";

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { block, data, dataRate, distance, duration, share } from "../../notation/document/fields.js";
-import { law } from "../../notation/laws/lawNotation.js";
+import { law } from "../../input/distributions/lawNotation.js";
+import { block, data, dataRate, distance, duration, share } from "../../input/document/fields.js";
 import { line } from "./line.js";
 
 const MODES = ["sync", "semi-sync", "async", "drbd-a", "drbd-b", "drbd-c"] as const;

@@ -1,9 +1,9 @@
-import type { Law } from "../../kernel/law.js";
-import { exponential } from "../../kernel/laws/exponential.js";
-import { shifted } from "../../kernel/laws/made/shifted.js";
-import { exp } from "../../kernel/maths.js";
-import { lawOf } from "../../notation/laws/law.js";
-import { formatDuration } from "../../notation/units/duration.js";
+import { lawOf } from "../../input/distributions/law.js";
+import { formatDuration } from "../../input/units/duration.js";
+import { shifted } from "../../kernel/distributions/composite/shifted.js";
+import { exponential } from "../../kernel/distributions/exponential.js";
+import type { Law } from "../../kernel/distributions/law.js";
+import { exp } from "../../kernel/math/maths.js";
 import { type Ground, section } from "../section.js";
 import { servesEverywhere, spansSites } from "../traits.js";
 import { ageWithCuts } from "./copyAge.js";

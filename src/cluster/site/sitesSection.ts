@@ -1,10 +1,10 @@
 import { z } from "zod";
-import { block, crews } from "../../notation/document/fields.js";
-import { knownName } from "../../notation/document/knownName.js";
-import { name } from "../../notation/document/name.js";
-import { type Finding, type PathPart, quote } from "../../notation/document/problem.js";
-import { lawOf, lifeOf } from "../../notation/laws/law.js";
-import { type LawNotation, law, life } from "../../notation/laws/lawNotation.js";
+import { knownName } from "../../input/diagnostics/knownName.js";
+import { type Finding, type PathPart, quote } from "../../input/diagnostics/problem.js";
+import { lawOf, lifeOf } from "../../input/distributions/law.js";
+import { type LawNotation, law, life } from "../../input/distributions/lawNotation.js";
+import { block, crews } from "../../input/document/fields.js";
+import { name } from "../../input/document/name.js";
 import type { DisruptionSpec } from "../disruption/disruptionSpec.js";
 import { type Ground, section } from "../section.js";
 import { type Designs, servesEverywhere, spansSites } from "../traits.js";

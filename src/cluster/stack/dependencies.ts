@@ -1,4 +1,4 @@
-import { atLeast, type Logic } from "../../kernel/structure/logic.js";
+import { atLeast, type Logic } from "../../kernel/decisionDiagram/logic.js";
 
 /** One thing that a service depends on: so many of these services, by number. */
 export interface Dependency {

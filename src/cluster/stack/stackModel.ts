@@ -1,4 +1,4 @@
-import { immediate } from "../../kernel/laws/immediate.js";
+import { immediate } from "../../kernel/distributions/immediate.js";
 import { type Declare, DOWN, type Model } from "../../kernel/model.js";
 import { fieldView, type World, withGroup } from "../../kernel/world.js";
 import { Impact, numberIncidentKind } from "../disruption/impact.js";

@@ -1,10 +1,10 @@
 import { z } from "zod";
-import type { Law } from "../../kernel/law.js";
-import { block, duration } from "../../notation/document/fields.js";
-import type { Finding } from "../../notation/document/problem.js";
-import { lawOf } from "../../notation/laws/law.js";
-import { law } from "../../notation/laws/lawNotation.js";
-import { formatDuration } from "../../notation/units/duration.js";
+import type { Finding } from "../../input/diagnostics/problem.js";
+import { lawOf } from "../../input/distributions/law.js";
+import { law } from "../../input/distributions/lawNotation.js";
+import { block, duration } from "../../input/document/fields.js";
+import { formatDuration } from "../../input/units/duration.js";
+import type { Law } from "../../kernel/distributions/law.js";
 import { section } from "../section.js";
 import { doesOneJob } from "../traits.js";
 

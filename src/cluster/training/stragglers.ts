@@ -1,4 +1,4 @@
-import { immediate } from "../../kernel/laws/immediate.js";
+import { immediate } from "../../kernel/distributions/immediate.js";
 import type { ClusterPart } from "../clusterPart.js";
 import type { NodeId } from "../ids.js";
 import { Role } from "../vocabulary.js";

@@ -1,9 +1,9 @@
 import type { z } from "zod";
-import type { Law } from "../../kernel/law.js";
-import { block, ratio } from "../../notation/document/fields.js";
-import type { Finding } from "../../notation/document/problem.js";
-import { lawOf, lifeOf } from "../../notation/laws/law.js";
-import { law, life } from "../../notation/laws/lawNotation.js";
+import type { Finding } from "../../input/diagnostics/problem.js";
+import { lawOf, lifeOf } from "../../input/distributions/law.js";
+import { law, life } from "../../input/distributions/lawNotation.js";
+import { block, ratio } from "../../input/document/fields.js";
+import type { Law } from "../../kernel/distributions/law.js";
 import { section } from "../section.js";
 import { doesOneJob } from "../traits.js";
 

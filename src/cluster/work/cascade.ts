@@ -1,4 +1,4 @@
-import { pow } from "../../kernel/maths.js";
+import { pow } from "../../kernel/math/maths.js";
 import type { ClusterPart } from "../clusterPart.js";
 import { ageAt } from "../node/nodes.js";
 import { Role } from "../vocabulary.js";

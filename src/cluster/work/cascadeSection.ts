@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { block } from "../../notation/document/fields.js";
+import { block } from "../../input/document/fields.js";
 import { section } from "../section.js";
 import { spansSites } from "../traits.js";
 

@@ -1,5 +1,5 @@
-import { deterministic } from "../../kernel/laws/deterministic.js";
-import { restOf } from "../../kernel/laws/uniform.js";
+import { deterministic } from "../../kernel/distributions/deterministic.js";
+import { restOf } from "../../kernel/distributions/uniform.js";
 import type { Cluster } from "../cluster.js";
 import type { ClusterPart } from "../clusterPart.js";
 import type { LoadPeriods } from "../demands/loadPeriods.js";

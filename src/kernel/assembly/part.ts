@@ -1,4 +1,4 @@
-import type { Law } from "../law.js";
+import type { Law } from "../distributions/law.js";
 import type { Component } from "../model.js";
 import type { GroupPlan, Layout } from "../world.js";
 

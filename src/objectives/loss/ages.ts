@@ -1,8 +1,8 @@
 import { oldest, type Recoverable } from "../../cluster/repair/backupSection.js";
-import type { Law } from "../../kernel/law.js";
-import { exp, expm1, log1p } from "../../kernel/maths.js";
+import type { Law } from "../../kernel/distributions/law.js";
+import { exp, expm1, log1p } from "../../kernel/math/maths.js";
+import { meanUpTo } from "../../kernel/math/transform.js";
 import { remembered } from "../../kernel/remembered.js";
-import { meanUpTo } from "../../kernel/transform.js";
 
 /** How much is lost at one incident: what was written since the copy that is left, by its age in seconds. */
 export interface Age {

@@ -1,6 +1,6 @@
 import type { LossCause } from "../../cluster/disruption/dataLoss.js";
-import { exactly, together } from "../../kernel/estimators/estimates.js";
-import type { Interval } from "../../kernel/estimators/interval.js";
+import { exactly, together } from "../../kernel/statistics/estimates.js";
+import type { Interval } from "../../kernel/statistics/interval.js";
 import type { LossByCause, LossQuantiles, RpoResult } from "../results.js";
 import type { Age } from "./ages.js";
 import { type Loss, scaled } from "./losses.js";

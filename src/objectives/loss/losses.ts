@@ -5,11 +5,11 @@ import { cleanOf, leftOf, oldest, type Recoverable } from "../../cluster/repair/
 import { ageOfAbsent } from "../../cluster/replication/copyAge.js";
 import { DISRUPTION_OF, holdsData, isWithin } from "../../cluster/site/sitesSpec.js";
 import type { ClusterSpec } from "../../cluster/spec.js";
-import { exactly, together } from "../../kernel/estimators/estimates.js";
-import type { Interval } from "../../kernel/estimators/interval.js";
-import type { Law } from "../../kernel/law.js";
+import { formatDuration, YEAR } from "../../input/units/duration.js";
+import type { Law } from "../../kernel/distributions/law.js";
 import { remembered } from "../../kernel/remembered.js";
-import { formatDuration, YEAR } from "../../notation/units/duration.js";
+import { exactly, together } from "../../kernel/statistics/estimates.js";
+import type { Interval } from "../../kernel/statistics/interval.js";
 import type { Known, Purchase } from "../objective.js";
 import type { LossByCause } from "../results.js";
 import { type Age, behind, between, cutAt, ENDLESS } from "./ages.js";

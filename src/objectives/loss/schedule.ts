@@ -1,4 +1,4 @@
-import { formatDuration } from "../../notation/units/duration.js";
+import { formatDuration } from "../../input/units/duration.js";
 import type { LossByCause, RpoResult } from "../results.js";
 
 const SCHEDULED_COPIES: Readonly<Partial<Record<LossByCause["from"], string>>> = {

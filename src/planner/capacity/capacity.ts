@@ -1,13 +1,13 @@
 import { architectureNamed, designsThat } from "../../architectures/registry.js";
-import type { Problem } from "../../notation/document/problem.js";
-import { formatDuration } from "../../notation/units/duration.js";
+import type { Problem } from "../../input/diagnostics/problem.js";
+import { formatDuration } from "../../input/units/duration.js";
 import { atMost } from "../../objectives/verdict.js";
 import type { Progress } from "../../study/method/ask.js";
-import { estimateSpares } from "../market/spares.js";
-import { stated } from "../measure/judge.js";
+import { estimateSpares } from "../candidates/spares.js";
+import { stated } from "../evaluation/judge.js";
 import { termsOf } from "../plan.js";
 import { type Asked, checkSize, type Question, readQuestion } from "../question.js";
-import { label } from "../relax.js";
+import { label } from "../sensitivity/relax.js";
 import type { CapacityResult, CapacityStep } from "./capacityResult.js";
 import { nodesForZoneLoss } from "./kOfN.js";
 import { MOST_STEPS, needsOver } from "./needsOver.js";

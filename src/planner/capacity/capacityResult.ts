@@ -1,4 +1,4 @@
-import type { Estimate, Result } from "../../answers/result.js";
+import type { Estimate, Result } from "../../results/result.js";
 
 /**
  * How a design carries more than one node can: every node serves all of it; each node has a part, and any spare takes any of them; or each

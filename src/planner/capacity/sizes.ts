@@ -1,14 +1,14 @@
-import type { Estimate, Result } from "../../answers/result.js";
 import { architectureNamed, designsThat, UNNAMED } from "../../architectures/registry.js";
 import { doesOneJob, spansSites } from "../../cluster/traits.js";
-import { exactFigures } from "../../figures/exact.js";
+import type { Problem } from "../../input/diagnostics/problem.js";
 import { type Begun, pool, task } from "../../kernel/tasks/task.js";
-import type { Problem } from "../../notation/document/problem.js";
+import { exactFigures } from "../../metrics/exact.js";
+import type { Estimate, Result } from "../../results/result.js";
 import { answer, assumptionsOf, designOf, type Question } from "../../study/answer.js";
 import { infrastructureLines } from "../../study/cost.js";
 import { DEFAULT_ASK, type Progress } from "../../study/method/ask.js";
+import { usualServices } from "../candidates/usualServices.js";
 import type { Document } from "../document.js";
-import { usualServices } from "../market/usualServices.js";
 import { type Asked, scenarioWith } from "../question.js";
 import type { Spread } from "./capacityResult.js";
 import { shareUnserved, tooFewUp } from "./kOfN.js";

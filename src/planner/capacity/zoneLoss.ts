@@ -1,9 +1,9 @@
-import { lawOf, lifeOf } from "../../notation/laws/law.js";
-import type { Assumption } from "../../notation/presets/assumption.js";
-import { defaultsFrom } from "../../notation/presets/defaults.js";
-import { atBothEnds } from "../../notation/presets/presetEnds.js";
-import type { Catalogue } from "../../notation/presets/presets.js";
-import { YEAR } from "../../notation/units/duration.js";
+import { lawOf, lifeOf } from "../../input/distributions/law.js";
+import type { Assumption } from "../../input/presets/assumption.js";
+import { defaultsFrom } from "../../input/presets/defaults.js";
+import { atBothEnds } from "../../input/presets/presetEnds.js";
+import type { Catalogue } from "../../input/presets/presets.js";
+import { YEAR } from "../../input/units/duration.js";
 import type { Asked } from "../question.js";
 import type { Range, ZoneLoss } from "./capacityResult.js";
 import { nodesForZoneLoss } from "./kOfN.js";

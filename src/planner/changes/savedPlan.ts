@@ -1,6 +1,6 @@
-import { FORMATS, formatInForce, upgraded } from "../../answers/formats.js";
-import { jsonText } from "../../answers/json.js";
-import { planSchema } from "../../answers/plan.js";
+import { FORMATS, formatInForce, upgraded } from "../../results/formats.js";
+import { jsonText } from "../../results/json.js";
+import { planSchema } from "../../results/plan.js";
 import type { PlanResult } from "../planResult.js";
 
 /** A plan as it is kept in a file: as `--json` prints it, and what it is. */

@@ -1,6 +1,6 @@
 import type { DomainKind } from "../../cluster/site/sitesSpec.js";
 import { doesOneJob, spansSites, type Traits } from "../../cluster/traits.js";
-import type { Finding } from "../../notation/document/problem.js";
+import type { Finding } from "../../input/diagnostics/problem.js";
 import type { EnvironmentName } from "../../scenario/environment/environmentSchema.js";
 import { priceListName } from "../../scenario/prices/prices.js";
 import { block, fieldsOf } from "../document.js";

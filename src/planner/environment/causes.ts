@@ -1,5 +1,5 @@
-import type { EnvironmentSummary } from "../../answers/planEnvironment.js";
-import { YEAR } from "../../notation/units/duration.js";
+import { YEAR } from "../../input/units/duration.js";
+import type { EnvironmentSummary } from "../../results/planEnvironment.js";
 import type { Outage } from "./outageCosts.js";
 
 /** The downtime of each cause and its share of the sum, largest first. */

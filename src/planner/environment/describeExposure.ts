@@ -1,5 +1,5 @@
 import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
-import { YEAR } from "../../notation/units/duration.js";
+import { YEAR } from "../../input/units/duration.js";
 import { calibrateOutage } from "../../scenario/environment/calibration.js";
 import { checkChanges, type EnvironmentName, environmentFields } from "../../scenario/environment/environmentSchema.js";
 import { buildTypicalOutage, TYPICAL_KINDS } from "../../scenario/environment/outages.js";

@@ -1,6 +1,6 @@
-import { formatDuration, YEAR } from "../../notation/units/duration.js";
-import type { Market } from "../market/search.js";
-import type { Terms } from "../measure/judge.js";
+import { formatDuration, YEAR } from "../../input/units/duration.js";
+import type { Market } from "../candidates/search.js";
+import type { Terms } from "../evaluation/judge.js";
 import { listCauses } from "./causes.js";
 import { listVariants } from "./variants.js";
 

@@ -1,11 +1,11 @@
-import type { Measure, Measures } from "../../answers/planEnvironment.js";
 import { ARCHITECTURES, architectureNamed } from "../../architectures/registry.js";
 import { sitesWithNodes } from "../../cluster/site/sitesSpec.js";
-import { formatDuration, YEAR } from "../../notation/units/duration.js";
-import { sum } from "../../notation/words/numbers.js";
-import { type Candidate, contractsFor, purchasesOf } from "../market/candidates.js";
-import type { Market } from "../market/search.js";
-import { secondsDown } from "../measure/measure.js";
+import { sum } from "../../input/format/numbers.js";
+import { formatDuration, YEAR } from "../../input/units/duration.js";
+import type { Measure, Measures } from "../../results/planEnvironment.js";
+import { type Candidate, contractsFor, purchasesOf } from "../candidates/candidates.js";
+import type { Market } from "../candidates/search.js";
+import { secondsDown } from "../evaluation/measure.js";
 import type { Asked } from "../question.js";
 import { findCluster } from "./cluster.js";
 import { labelPractice, PRACTICE_NAMES } from "./practices.js";

@@ -1,11 +1,11 @@
 import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
-import type { Law } from "../../kernel/law.js";
-import { exponential } from "../../kernel/laws/exponential.js";
-import { inTurn } from "../../kernel/laws/made/sum.js";
-import { exp, log } from "../../kernel/maths.js";
+import { YEAR } from "../../input/units/duration.js";
+import { inTurn } from "../../kernel/distributions/composite/sum.js";
+import { exponential } from "../../kernel/distributions/exponential.js";
+import type { Law } from "../../kernel/distributions/law.js";
+import { exp, log } from "../../kernel/math/maths.js";
+import type { Stream } from "../../kernel/random/stream.js";
 import { remembered } from "../../kernel/remembered.js";
-import type { Stream } from "../../kernel/stream.js";
-import { YEAR } from "../../notation/units/duration.js";
 import { type DowntimeCost, dearerBy } from "../../scenario/prices/growingCost.js";
 import { creditFor, type SlaCredit } from "../../scenario/prices/slaCredit.js";
 import type { Scenario } from "../../scenario/scenario.js";

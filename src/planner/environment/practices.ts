@@ -1,4 +1,4 @@
-import type { Defaults } from "../../notation/presets/defaults.js";
+import type { Defaults } from "../../input/presets/defaults.js";
 import { block, type Document } from "../document.js";
 
 /** The operating practices that a plan may recommend, in the order in which they are listed. */

@@ -1,9 +1,9 @@
-import type { EnvironmentSummary } from "../../answers/planEnvironment.js";
-import type { Assumption } from "../../notation/presets/assumption.js";
-import { formatDuration, YEAR } from "../../notation/units/duration.js";
+import type { Assumption } from "../../input/presets/assumption.js";
+import { formatDuration, YEAR } from "../../input/units/duration.js";
+import type { EnvironmentSummary } from "../../results/planEnvironment.js";
 import type { EnvironmentName } from "../../scenario/environment/environmentSchema.js";
+import type { Candidate } from "../candidates/candidates.js";
 import { block, type Document } from "../document.js";
-import type { Candidate } from "../market/candidates.js";
 import { type Asked, scenarioWith } from "../question.js";
 import { planPresets } from "../settings/planPresets.js";
 import { findTypical } from "./assumeEnvironment.js";

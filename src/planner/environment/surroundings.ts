@@ -2,10 +2,10 @@ import type { WrittenDomain } from "../../cluster/site/sitesSection.js";
 import { spansSites, type Traits } from "../../cluster/traits.js";
 import { listSites, placeInEnvironment } from "../../scenario/environment/placement.js";
 import type { Written } from "../../scenario/schema.js";
+import type { Placement } from "../candidates/variants/places.js";
 import type { Document } from "../document.js";
 import type { Asked } from "../question.js";
 import { planPresets } from "../settings/planPresets.js";
-import type { Placement } from "../ways/places.js";
 import { nameEnvironment } from "./assumeEnvironment.js";
 
 /**

@@ -1,9 +1,9 @@
+import { YEAR } from "../../input/units/duration.js";
 import { remembered } from "../../kernel/remembered.js";
-import { YEAR } from "../../notation/units/duration.js";
 import { budget } from "../../objectives/budget.js";
-import type { Candidate } from "../market/candidates.js";
-import { judge, only, priceOf, type Terms } from "../measure/judge.js";
-import { cautious, type Gauge } from "../measure/measure.js";
+import type { Candidate } from "../candidates/candidates.js";
+import { judge, only, priceOf, type Terms } from "../evaluation/judge.js";
+import { cautious, type Gauge } from "../evaluation/measure.js";
 import { findCluster } from "./cluster.js";
 import { type PracticeSet, sumHours } from "./exposure.js";
 import { tagPractices } from "./practices.js";

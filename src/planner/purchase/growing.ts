@@ -1,11 +1,11 @@
-import { YEAR } from "../../readings/simulate/observers/observation.js";
+import { YEAR } from "../../solvers/simulation/observers/observation.js";
+import { type Candidate, resized } from "../candidates/candidates.js";
 import { needsOver } from "../capacity/needsOver.js";
 import { sparesFor } from "../capacity/sparesFor.js";
 import { findCluster } from "../environment/cluster.js";
 import { withPractices } from "../environment/variants.js";
-import { type Candidate, resized } from "../market/candidates.js";
-import { judge, priceOf, type Terms } from "../measure/judge.js";
-import { cautious, newGauge } from "../measure/measure.js";
+import { judge, priceOf, type Terms } from "../evaluation/judge.js";
+import { cautious, newGauge } from "../evaluation/measure.js";
 import type { Growing } from "../planResult.js";
 import type { Asked } from "../question.js";
 

@@ -1,7 +1,7 @@
-import { YEAR } from "../../readings/simulate/observers/observation.js";
+import { YEAR } from "../../solvers/simulation/observers/observation.js";
 import { itemsOf } from "../../study/cost.js";
+import type { Candidate } from "../candidates/candidates.js";
 import { labelPractice } from "../environment/practices.js";
-import type { Candidate } from "../market/candidates.js";
 import type { Purchase } from "../planResult.js";
 
 /** What a candidate takes, in all its copies, whether anything fails or not. */

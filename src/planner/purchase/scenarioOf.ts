@@ -1,9 +1,9 @@
 import { latencyP99 } from "../../objectives/latencyP99.js";
+import type { Candidate } from "../candidates/candidates.js";
 import type { Document } from "../document.js";
 import { writeEnvironment } from "../environment/summary.js";
+import { takesOf } from "../evaluation/underLoad.js";
 import { restoreSeconds } from "../implied.js";
-import type { Candidate } from "../market/candidates.js";
-import { takesOf } from "../measure/underLoad.js";
 import { type Asked, written } from "../question.js";
 
 /**

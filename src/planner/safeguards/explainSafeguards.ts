@@ -1,7 +1,7 @@
-import type { Safeguards } from "../../answers/safeguards.js";
-import { formatDuration } from "../../notation/units/duration.js";
-import { said } from "../../notation/words/said.js";
-import type { Candidate } from "../market/candidates.js";
+import { said } from "../../input/format/said.js";
+import { formatDuration } from "../../input/units/duration.js";
+import type { Safeguards } from "../../results/safeguards.js";
+import type { Candidate } from "../candidates/candidates.js";
 import { SELF_FENCING } from "./listSafeguards.js";
 
 /** Says which safeguards of a design an existing cluster may lack, because the scenario does not describe them. */

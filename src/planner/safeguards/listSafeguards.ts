@@ -1,11 +1,11 @@
-import type { Safeguards } from "../../answers/safeguards.js";
 import type { Design } from "../../architectures/architecture.js";
 import { designsFor } from "../../architectures/registry.js";
 import type { StorageSpec } from "../../cluster/storage/storageSection.js";
 import { doesOneJob } from "../../cluster/traits.js";
-import { formatDuration } from "../../notation/units/duration.js";
-import { said } from "../../notation/words/said.js";
+import { said } from "../../input/format/said.js";
+import { formatDuration } from "../../input/units/duration.js";
 import { platformNamed } from "../../platforms/registry.js";
+import type { Safeguards } from "../../results/safeguards.js";
 import { SAFEGUARDS, type Safeguard } from "../../scenario/prices/safeguardsSchema.js";
 import type { Scenario } from "../../scenario/scenario.js";
 import { restoresBackup, takesVote } from "../../study/cost.js";

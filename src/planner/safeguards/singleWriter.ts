@@ -2,10 +2,10 @@ import type { WrittenDomain } from "../../cluster/site/sitesSection.js";
 import { doesOneJob, spansSites } from "../../cluster/traits.js";
 import { findPartitionRules, type PartitionRules } from "../../platforms/partitionRules.js";
 import type { Platform } from "../../platforms/registry.js";
-import { settingsOf } from "../../platforms/settings/defaults.js";
+import { settingsOf } from "../../platforms/shared/settings/defaults.js";
+import { FAR } from "../candidates/variants/places.js";
 import { block, type Document } from "../document.js";
 import { planPresets } from "../settings/planPresets.js";
-import { FAR } from "../ways/places.js";
 import type { Draft } from "./draft.js";
 
 /**

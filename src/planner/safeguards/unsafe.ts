@@ -1,7 +1,7 @@
 import { designsFor } from "../../architectures/registry.js";
 import type { QuorumSpec } from "../../cluster/quorum/quorumSpec.js";
 import { doesOneJob, servesEverywhere } from "../../cluster/traits.js";
-import { type Estimate, exactly } from "../../kernel/estimators/estimates.js";
+import { type Estimate, exactly } from "../../kernel/statistics/estimates.js";
 import { findPartitionRules } from "../../platforms/partitionRules.js";
 import { requiresSafeguard } from "../../scenario/prices/safeguardsSchema.js";
 import type { Scenario } from "../../scenario/scenario.js";

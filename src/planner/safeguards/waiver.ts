@@ -1,12 +1,12 @@
 import { requiresSafeguard } from "../../scenario/prices/safeguardsSchema.js";
-import { candidatesFor, type Unfit } from "../market/candidates.js";
-import { nameOf } from "../market/names.js";
-import { cheapest } from "../market/search.js";
-import type { Terms } from "../measure/judge.js";
-import { newGauge } from "../measure/measure.js";
+import { candidatesFor, type Unfit } from "../candidates/candidates.js";
+import { nameOf } from "../candidates/names.js";
+import { cheapest } from "../candidates/search.js";
+import type { Terms } from "../evaluation/judge.js";
+import { newGauge } from "../evaluation/measure.js";
 import type { Obstacle } from "../planResult.js";
 import type { Asked } from "../question.js";
-import { shortlist } from "../race/shortlist.js";
+import { shortlist } from "../selection/shortlist.js";
 import { settingsOpen } from "../settings/bettered.js";
 import { findRequiredSafeguards } from "./policy.js";
 import { isUnsafe } from "./unsafe.js";

@@ -1,10 +1,10 @@
 import { oldest } from "../../cluster/repair/backupSection.js";
 import { holdsData } from "../../cluster/site/sitesSpec.js";
-import { formatDuration } from "../../notation/units/duration.js";
+import { formatDuration } from "../../input/units/duration.js";
 import { timesIn } from "../../objectives/byClass.js";
 import { restoredFrom } from "../../objectives/loss/losses.js";
+import type { Candidate } from "../candidates/candidates.js";
 import { block, type Document } from "../document.js";
-import type { Candidate } from "../market/candidates.js";
 import { planPresets } from "./planPresets.js";
 import type { Settable, Setting } from "./setting.js";
 

@@ -1,11 +1,11 @@
+import { type Candidate, withWay } from "../candidates/candidates.js";
+import { AS_IT_IS, both, type Way } from "../candidates/variants/way.js";
 import type { Document } from "../document.js";
 import { findCluster } from "../environment/cluster.js";
 import { boundTotalCost, choosePractices } from "../environment/variants.js";
-import { type Candidate, withWay } from "../market/candidates.js";
-import { type Judgement, judge, misfits, priceOf, type Terms, without } from "../measure/judge.js";
-import { cautious, type Gauge } from "../measure/measure.js";
+import { type Judgement, judge, misfits, priceOf, type Terms, without } from "../evaluation/judge.js";
+import { cautious, type Gauge } from "../evaluation/measure.js";
 import type { Asked } from "../question.js";
-import { AS_IT_IS, both, type Way } from "../ways/way.js";
 import type { Setting } from "./setting.js";
 import { SETTINGS } from "./settings.js";
 

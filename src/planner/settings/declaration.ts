@@ -1,5 +1,5 @@
-import { lawOf } from "../../notation/laws/law.js";
-import { formatDuration } from "../../notation/units/duration.js";
+import { lawOf } from "../../input/distributions/law.js";
+import { formatDuration } from "../../input/units/duration.js";
 import { timesIn } from "../../objectives/byClass.js";
 import { block } from "../document.js";
 import { planPresets } from "./planPresets.js";

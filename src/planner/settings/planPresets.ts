@@ -1,4 +1,4 @@
-import { type Defaults, defaultsFrom } from "../../notation/presets/defaults.js";
+import { type Defaults, defaultsFrom } from "../../input/presets/defaults.js";
 import type { Asked } from "../question.js";
 
 /** What a plan sets, by the presets of the question. */

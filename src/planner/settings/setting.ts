@@ -1,8 +1,8 @@
+import type { Candidate } from "../candidates/candidates.js";
+import type { Way } from "../candidates/variants/way.js";
 import type { Document } from "../document.js";
-import type { Candidate } from "../market/candidates.js";
-import type { Terms } from "../measure/judge.js";
+import type { Terms } from "../evaluation/judge.js";
 import type { Asked } from "../question.js";
-import type { Way } from "../ways/way.js";
 
 /** What a setting is tried on. */
 export interface Settable {

@@ -1,4 +1,4 @@
-import { namesUnder } from "../../notation/presets/presets.js";
+import { namesUnder } from "../../input/presets/presets.js";
 import { block } from "../document.js";
 import type { Setting } from "./setting.js";
 

@@ -3,14 +3,14 @@ import { isClusterModel } from "../../cluster/model.js";
 import { oldest } from "../../cluster/repair/backupSection.js";
 import { type DomainSpec, holdsData, sitesWithNodes } from "../../cluster/site/sitesSpec.js";
 import { hasRedundantMembers } from "../../cluster/work/work.js";
-import type { Law } from "../../kernel/law.js";
-import { log, log1p } from "../../kernel/maths.js";
-import { masterKey, Streams } from "../../kernel/streams.js";
-import { YEAR } from "../../notation/units/duration.js";
+import { YEAR } from "../../input/units/duration.js";
+import type { Law } from "../../kernel/distributions/law.js";
+import { log, log1p } from "../../kernel/math/maths.js";
+import { masterKey, Streams } from "../../kernel/random/streams.js";
 import type { Objectives } from "../../objectives/asked.js";
 import { restoredFrom } from "../../objectives/loss/losses.js";
 import { restoresBackup } from "../../study/cost.js";
-import type { Candidate } from "../market/candidates.js";
+import type { Candidate } from "../candidates/candidates.js";
 
 /** What one kind of incident comes to, in seconds, in the share of incidents that the objectives ask for. */
 export interface Outcome {

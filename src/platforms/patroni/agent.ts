@@ -1,5 +1,5 @@
-import type { Law } from "../../kernel/law.js";
-import { uniform } from "../../kernel/laws/uniform.js";
+import type { Law } from "../../kernel/distributions/law.js";
+import { uniform } from "../../kernel/distributions/uniform.js";
 import type { Retries } from "./etcdRetries.js";
 
 /** Patroni beside its PostgreSQL, as its settings make it. */

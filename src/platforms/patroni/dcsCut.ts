@@ -1,11 +1,11 @@
 import { Mark } from "../../cluster/vocabulary.js";
-import type { Law } from "../../kernel/law.js";
-import { deterministic } from "../../kernel/laws/deterministic.js";
-import { immediate } from "../../kernel/laws/immediate.js";
-import { uniform } from "../../kernel/laws/uniform.js";
+import { deterministic } from "../../kernel/distributions/deterministic.js";
+import { immediate } from "../../kernel/distributions/immediate.js";
+import type { Law } from "../../kernel/distributions/law.js";
+import { uniform } from "../../kernel/distributions/uniform.js";
 import type { Declare, Model } from "../../kernel/model.js";
 import { fieldView, layOut, type World } from "../../kernel/world.js";
-import { LEASE_SCAN, type Lease } from "../incident/lease.js";
+import { LEASE_SCAN, type Lease } from "../shared/incident/lease.js";
 import { type Agent, PROMOTION, RESTART } from "./agent.js";
 import { JITTERS, LEAST_ATTEMPT, PAUSE, type Retries } from "./etcdRetries.js";
 

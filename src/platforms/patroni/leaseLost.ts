@@ -1,10 +1,10 @@
 import { Mark } from "../../cluster/vocabulary.js";
-import { deterministic } from "../../kernel/laws/deterministic.js";
-import { empirical } from "../../kernel/laws/empirical.js";
+import { deterministic } from "../../kernel/distributions/deterministic.js";
+import { empirical } from "../../kernel/distributions/empirical.js";
 import type { Declare, Model } from "../../kernel/model.js";
 import { fieldView, layOut, type World } from "../../kernel/world.js";
-import type { Lease } from "../incident/lease.js";
 import type { FaultKind } from "../protocol.js";
+import type { Lease } from "../shared/incident/lease.js";
 import { type Agent, PROMOTION, RESTART } from "./agent.js";
 
 export interface LeaseWorld extends World {

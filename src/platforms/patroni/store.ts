@@ -1,4 +1,4 @@
-import type { Lock } from "../incident/lease.js";
+import type { Lock } from "../shared/incident/lease.js";
 
 interface Asked {
   readonly store: Lock["store"];

@@ -1,10 +1,10 @@
 import { majority } from "../../cluster/quorum/majority.js";
 import { Mark } from "../../cluster/vocabulary.js";
-import type { Law } from "../../kernel/law.js";
-import { deterministic } from "../../kernel/laws/deterministic.js";
-import { uniform } from "../../kernel/laws/uniform.js";
+import { deterministic } from "../../kernel/distributions/deterministic.js";
+import type { Law } from "../../kernel/distributions/law.js";
+import { uniform } from "../../kernel/distributions/uniform.js";
 import type { Declare } from "../../kernel/model.js";
-import type { Absence } from "../incident/absences.js";
+import type { Absence } from "../shared/incident/absences.js";
 import { Group, NOBODY, type SentinelWorld } from "./sentinelWorld.js";
 
 /** The number of the activity at whose end the replica accepts writes. */

@@ -1,9 +1,9 @@
 import { Mark } from "../../cluster/vocabulary.js";
-import type { Law } from "../../kernel/law.js";
-import { deterministic } from "../../kernel/laws/deterministic.js";
-import { immediate } from "../../kernel/laws/immediate.js";
-import { shifted } from "../../kernel/laws/made/shifted.js";
-import { uniform } from "../../kernel/laws/uniform.js";
+import { shifted } from "../../kernel/distributions/composite/shifted.js";
+import { deterministic } from "../../kernel/distributions/deterministic.js";
+import { immediate } from "../../kernel/distributions/immediate.js";
+import type { Law } from "../../kernel/distributions/law.js";
+import { uniform } from "../../kernel/distributions/uniform.js";
 import type { Declare } from "../../kernel/model.js";
 import { EQUALLY, FIRST_TICKS, STRUCK, TICKS } from "./sentinelTimer.js";
 import { Group, type SentinelWorld } from "./sentinelWorld.js";

@@ -1,5 +1,5 @@
-import { deterministic } from "../../kernel/laws/deterministic.js";
-import { uniform } from "../../kernel/laws/uniform.js";
+import { deterministic } from "../../kernel/distributions/deterministic.js";
+import { uniform } from "../../kernel/distributions/uniform.js";
 
 /** The periods of a sentinel's timer: 1000/hz whole milliseconds (serverCron), hz drawn from 10 to 19 at every tick. */
 const PERIODS = Array.from({ length: 10 }, (_, i) => Math.floor(1000 / (10 + i)) / 1000);

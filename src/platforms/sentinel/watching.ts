@@ -1,8 +1,8 @@
 import { Mark } from "../../cluster/vocabulary.js";
-import { deterministic } from "../../kernel/laws/deterministic.js";
-import { uniform } from "../../kernel/laws/uniform.js";
+import { deterministic } from "../../kernel/distributions/deterministic.js";
+import { uniform } from "../../kernel/distributions/uniform.js";
 import type { Declare, Model } from "../../kernel/model.js";
-import { type Absence, Absences } from "../incident/absences.js";
+import { type Absence, Absences } from "../shared/incident/absences.js";
 import { PROMOTE, SentinelElection, type SentinelRules } from "./sentinelElection.js";
 import { InfoOfReplica } from "./sentinelInfo.js";
 import { EQUALLY, FIRST_TICKS, STRUCK, TICKS, TO_NEXT_TICK } from "./sentinelTimer.js";

@@ -1,6 +1,6 @@
 import { Mark } from "../../cluster/vocabulary.js";
-import { deterministic } from "../../kernel/laws/deterministic.js";
-import { uniform } from "../../kernel/laws/uniform.js";
+import { deterministic } from "../../kernel/distributions/deterministic.js";
+import { uniform } from "../../kernel/distributions/uniform.js";
 import type { Declare } from "../../kernel/model.js";
 import { ZooState, type ZooWorld } from "./zooWorld.js";
 

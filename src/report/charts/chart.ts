@@ -1,7 +1,7 @@
-import { linesWithin, textWidth } from "./looks/textWidth.js";
+import { linesWithin, textWidth } from "./style/textWidth.js";
 
 /**
- * A Vega-Lite specification without its looks, which `looks/theme.ts` adds: what is drawn says which role it plays
+ * A Vega-Lite specification without its looks, which `style/theme.ts` adds: what is drawn says which role it plays
  * (`style: "ink"`), not which colour it has.
  */
 export type Chart = Readonly<Record<string, unknown>> & { readonly title: Title };

@@ -1,9 +1,9 @@
-import type { DrillResult, ExperimentResult } from "../../answers/drill.js";
-import type { Fit } from "../../answers/fit.js";
-import type { Result } from "../../answers/result.js";
-import { rowsOf } from "../../answers/rows.js";
-import type { StackResult } from "../../answers/stack.js";
-import type { Sweep } from "../../answers/sweep.js";
+import type { DrillResult, ExperimentResult } from "../../results/drill.js";
+import type { Fit } from "../../results/fit.js";
+import type { Result } from "../../results/result.js";
+import { rowsOf } from "../../results/rows.js";
+import type { StackResult } from "../../results/stack.js";
+import type { Sweep } from "../../results/sweep.js";
 import { rankDesigns } from "../forecast/designs.js";
 import type { Chart } from "./chart.js";
 import { type Compared, costChart, downtimeChart } from "./comparison.js";

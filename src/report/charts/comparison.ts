@@ -1,9 +1,9 @@
-import type { Comparison, Purchase } from "../../answers/comparison.js";
-import type { Result } from "../../answers/result.js";
-import { sum } from "../../notation/words/numbers.js";
-import { counted } from "../../notation/words/said.js";
-import { causeShares } from "../answer/causes.js";
-import { meanCost } from "../answer/costText.js";
+import { sum } from "../../input/format/numbers.js";
+import { counted } from "../../input/format/said.js";
+import type { Comparison, Purchase } from "../../results/comparison.js";
+import type { Result } from "../../results/result.js";
+import { causeShares } from "../run/causes.js";
+import { meanCost } from "../run/costText.js";
 import {
   type Chart,
   intervals,
@@ -17,9 +17,9 @@ import {
   WIDTH,
   words,
 } from "./chart.js";
-import { shortened } from "./looks/textWidth.js";
-import { COLOURS, phaseColours } from "./looks/theme.js";
-import { formatDowntime, timeAxis, within } from "./looks/time.js";
+import { shortened } from "./style/textWidth.js";
+import { COLOURS, phaseColours } from "./style/theme.js";
+import { formatDowntime, timeAxis, within } from "./style/time.js";
 
 const ROW = { step: 28 };
 const SHARES = 180;

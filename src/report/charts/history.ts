@@ -1,8 +1,8 @@
-import type { Fit } from "../../answers/fit.js";
-import { counted } from "../../notation/words/said.js";
+import { counted } from "../../input/format/said.js";
+import type { Fit } from "../../results/fit.js";
 import { percent, periodText } from "../history.js";
 import { type Chart, layer, roomFor, rows, titled, WIDTH, words } from "./chart.js";
-import { BLUE } from "./looks/theme.js";
+import { BLUE } from "./style/theme.js";
 
 const MOST = 36;
 

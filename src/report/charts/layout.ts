@@ -1,7 +1,7 @@
-import type { Layout, Place, Result } from "../../answers/result.js";
+import type { Layout, Place, Result } from "../../results/result.js";
 import { type Box, type Chart, drawing, type Line, SMALL, titled, WIDTH } from "./chart.js";
-import { textWidth } from "./looks/textWidth.js";
-import { COLOURS } from "./looks/theme.js";
+import { textWidth } from "./style/textWidth.js";
+import { COLOURS } from "./style/theme.js";
 
 const ROOM = WIDTH - 20;
 const PAD = 10;

@@ -1,14 +1,14 @@
-import type { capacitySchema } from "../../answers/capacity.js";
-import type { planSchema } from "../../answers/plan.js";
-import type { Filled } from "../../figures/forms.js";
-import { log } from "../../kernel/maths.js";
-import { YEAR } from "../../notation/units/duration.js";
-import { sum } from "../../notation/words/numbers.js";
+import { sum } from "../../input/format/numbers.js";
+import { YEAR } from "../../input/units/duration.js";
+import { log } from "../../kernel/math/maths.js";
+import type { Filled } from "../../metrics/forms.js";
+import type { capacitySchema } from "../../results/capacity.js";
+import type { planSchema } from "../../results/plan.js";
 import { type Chart, drawing, layer, SMALL, titled, WIDTH } from "./chart.js";
-import { along, placed } from "./looks/placed.js";
-import { shortened } from "./looks/textWidth.js";
-import { COLOURS } from "./looks/theme.js";
-import { formatDowntime, timeAxis } from "./looks/time.js";
+import { along, placed } from "./style/placed.js";
+import { shortened } from "./style/textWidth.js";
+import { COLOURS } from "./style/theme.js";
+import { formatDowntime, timeAxis } from "./style/time.js";
 
 /** The answer of `plan`. */
 export type Plan = Filled<typeof planSchema>;

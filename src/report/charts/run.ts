@@ -1,4 +1,8 @@
-import type { Forecast } from "../../answers/forecast.js";
+import { DISRUPTION_OF, type DomainKind } from "../../cluster/site/sitesSpec.js";
+import { phrase } from "../../input/format/said.js";
+import { formatDuration, roughDuration } from "../../input/units/duration.js";
+import { complement } from "../../kernel/statistics/estimates.js";
+import type { Forecast } from "../../results/forecast.js";
 import type {
   CheckpointCurve,
   Estimate,
@@ -7,12 +11,7 @@ import type {
   Result,
   StepDone,
   YearlyDowntime,
-} from "../../answers/result.js";
-import { DISRUPTION_OF, type DomainKind } from "../../cluster/site/sitesSpec.js";
-import { complement } from "../../kernel/estimators/estimates.js";
-import { formatDuration, roughDuration } from "../../notation/units/duration.js";
-import { phrase } from "../../notation/words/said.js";
-import { causeShares, wholePercent } from "../answer/causes.js";
+} from "../../results/result.js";
 import {
   describeProduction,
   type Forecasted,
@@ -21,10 +20,11 @@ import {
   nameEnvironment,
   nameSubject,
 } from "../forecast/words.js";
+import { causeShares, wholePercent } from "../run/causes.js";
 import { type Chart, intervals, layer, roomFor, rows, SMALL, titled, WIDTH, words } from "./chart.js";
-import { shortened } from "./looks/textWidth.js";
-import { BLUE, COLOURS } from "./looks/theme.js";
-import { timeAxis, timeUnitFor } from "./looks/time.js";
+import { shortened } from "./style/textWidth.js";
+import { BLUE, COLOURS } from "./style/theme.js";
+import { timeAxis, timeUnitFor } from "./style/time.js";
 
 /** Why one cluster is down, by phase and by the fault that began it, with intervals; the downtime of its services is added up. */
 export function causesChart(result: Result): Chart {

@@ -1,5 +1,5 @@
-import type { ServiceResult, StackResult } from "../../answers/stack.js";
-import { formatDuration } from "../../notation/units/duration.js";
+import { formatDuration } from "../../input/units/duration.js";
+import type { ServiceResult, StackResult } from "../../results/stack.js";
 import {
   type Chart,
   drawing,
@@ -12,9 +12,9 @@ import {
   WIDTH,
   words,
 } from "./chart.js";
-import { shortened } from "./looks/textWidth.js";
-import { BLUE } from "./looks/theme.js";
-import { formatDowntime } from "./looks/time.js";
+import { shortened } from "./style/textWidth.js";
+import { BLUE } from "./style/theme.js";
+import { formatDowntime } from "./style/time.js";
 
 const ROOM = WIDTH - 20;
 const [HEIGHT, GAP, WIDEST] = [52, 44, 170];

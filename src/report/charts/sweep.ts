@@ -1,10 +1,10 @@
-import type { Estimate } from "../../answers/result.js";
-import { downOf, type Row, rowsOf } from "../../answers/rows.js";
-import type { Sweep } from "../../answers/sweep.js";
-import { said } from "../../notation/words/said.js";
+import { said } from "../../input/format/said.js";
+import type { Estimate } from "../../results/result.js";
+import { downOf, type Row, rowsOf } from "../../results/rows.js";
+import type { Sweep } from "../../results/sweep.js";
 import { type Chart, layer, roomFor, titled, WIDTH } from "./chart.js";
-import { COLOURS } from "./looks/theme.js";
-import { timeAxis, within } from "./looks/time.js";
+import { COLOURS } from "./style/theme.js";
+import { timeAxis, within } from "./style/time.js";
 
 /** Values along the axis that have room for a dot and a tick each. */
 const DOTS = 50;

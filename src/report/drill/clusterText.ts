@@ -1,13 +1,13 @@
-import type { ExperimentResult } from "../../answers/drill.js";
-import type { Quantiles } from "../../answers/result.js";
-import { formatDuration } from "../../notation/units/duration.js";
-import { formatShare } from "../../notation/units/share.js";
-import { grouped } from "../../notation/words/digits.js";
-import { duration, share } from "../../notation/words/numbers.js";
-import { quantileRows } from "../answer/durationsText.js";
-import { groundsText, playedAgain, playedBy } from "../words/groundsText.js";
-import { columns, inSections, type Paint, wrapped } from "../words/layout.js";
-import { cut, inBrief } from "../words/tenSeconds.js";
+import { grouped } from "../../input/format/digits.js";
+import { duration, share } from "../../input/format/numbers.js";
+import { formatDuration } from "../../input/units/duration.js";
+import { formatShare } from "../../input/units/share.js";
+import type { ExperimentResult } from "../../results/drill.js";
+import type { Quantiles } from "../../results/result.js";
+import { groundsText, playedAgain, playedBy } from "../format/groundsText.js";
+import { columns, inSections, type Paint, wrapped } from "../format/layout.js";
+import { cut, inBrief } from "../format/tenSeconds.js";
+import { quantileRows } from "../run/durationsText.js";
 import { standingLines, storyLines } from "./storyText.js";
 import { briefThresholds, thresholdsText } from "./thresholdsText.js";
 

@@ -1,9 +1,9 @@
 import { z } from "zod";
-import { type DrillResult, drillSchema, type ExperimentResult, type ThresholdResult } from "../../answers/drill.js";
-import { FORMATS, formatInForce, upgraded } from "../../answers/formats.js";
-import { published } from "../../answers/json.js";
+import { type DrillResult, drillSchema, type ExperimentResult, type ThresholdResult } from "../../results/drill.js";
+import { FORMATS, formatInForce, upgraded } from "../../results/formats.js";
+import { published } from "../../results/json.js";
 import { metricText } from "../../scenario/drill/threshold.js";
-import { escaped } from "../words/layout.js";
+import { escaped } from "../format/layout.js";
 
 /** Who played what: what a drill's own result does not say. */
 export interface Circumstances {

@@ -1,12 +1,12 @@
-import type { DrillResult } from "../../answers/drill.js";
-import type { Quantiles } from "../../answers/result.js";
-import { formatDuration, writtenDuration } from "../../notation/units/duration.js";
-import { grouped } from "../../notation/words/digits.js";
-import { settingChangeText } from "../../platforms/settings/findings.js";
-import { quantileRows } from "../answer/durationsText.js";
-import { groundsText, playedAgain, playedBy } from "../words/groundsText.js";
-import { columns, histogramText, inSections, listed, type Paint, titled, wrapped } from "../words/layout.js";
-import { cut, inBrief } from "../words/tenSeconds.js";
+import { grouped } from "../../input/format/digits.js";
+import { formatDuration, writtenDuration } from "../../input/units/duration.js";
+import { settingChangeText } from "../../platforms/shared/settings/findings.js";
+import type { DrillResult } from "../../results/drill.js";
+import type { Quantiles } from "../../results/result.js";
+import { groundsText, playedAgain, playedBy } from "../format/groundsText.js";
+import { columns, histogramText, inSections, listed, type Paint, titled, wrapped } from "../format/layout.js";
+import { cut, inBrief } from "../format/tenSeconds.js";
+import { quantileRows } from "../run/durationsText.js";
 import { briefThresholds, thresholdsText } from "./thresholdsText.js";
 
 /** Rows of the quantiles that ten seconds are not enough for. */

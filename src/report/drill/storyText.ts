@@ -1,9 +1,9 @@
-import type { Happening, Standing } from "../../answers/drill.js";
-import { formatDuration } from "../../notation/units/duration.js";
-import { grouped } from "../../notation/words/digits.js";
+import { grouped } from "../../input/format/digits.js";
+import { formatDuration } from "../../input/units/duration.js";
+import type { Happening, Standing } from "../../results/drill.js";
 import type { Trace } from "../../study/drill/trace.js";
-import { quoted } from "../words/groundsText.js";
-import { columns, inSections, wrapped } from "../words/layout.js";
+import { quoted } from "../format/groundsText.js";
+import { columns, inSections, wrapped } from "../format/layout.js";
 
 /** A trace for people: what everyone was doing, what happened and why, and what everyone does then. */
 export const traceText = inSections<Trace>(

@@ -1,7 +1,7 @@
-import type { ThresholdResult } from "../../answers/drill.js";
+import type { ThresholdResult } from "../../results/drill.js";
 import { metricText } from "../../scenario/drill/threshold.js";
-import { columns, type Paint } from "../words/layout.js";
-import { cut } from "../words/tenSeconds.js";
+import { columns, type Paint } from "../format/layout.js";
+import { cut } from "../format/tenSeconds.js";
 
 /** Thresholds told one by one, the missed ones first. */
 const MOST = 6;

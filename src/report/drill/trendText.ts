@@ -1,6 +1,6 @@
-import { formatDuration } from "../../notation/units/duration.js";
-import { formatShare } from "../../notation/units/share.js";
-import { columns, paintOf, type Style } from "../words/layout.js";
+import { formatDuration } from "../../input/units/duration.js";
+import { formatShare } from "../../input/units/share.js";
+import { columns, paintOf, type Style } from "../format/layout.js";
 import type { HistoryLine } from "./evidence.js";
 
 const SHOWN = 12;

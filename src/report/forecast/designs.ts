@@ -1,8 +1,8 @@
 // The production forecasts of several designs side by side.
-import type { Forecast } from "../../answers/forecast.js";
-import type { Result } from "../../answers/result.js";
-import { downOf, ofAny, type Row } from "../../answers/rows.js";
-import type { Column } from "../words/sideBySide.js";
+import type { Forecast } from "../../results/forecast.js";
+import type { Result } from "../../results/result.js";
+import { downOf, ofAny, type Row } from "../../results/rows.js";
+import type { Column } from "../format/sideBySide.js";
 import {
   describeEnvironment,
   describeLargestCauses,

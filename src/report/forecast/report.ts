@@ -1,7 +1,7 @@
 // The production forecast in reports.
-import type { Row } from "../../answers/rows.js";
-import { type Part, table } from "../page/report.js";
-import { named, sideBySide } from "../words/sideBySide.js";
+import type { Row } from "../../results/rows.js";
+import { named, sideBySide } from "../format/sideBySide.js";
+import { type Part, table } from "../html/report.js";
 import { describeEnvironments, FORECAST_COLUMNS } from "./designs.js";
 import { formatFiguresHeading } from "./text.js";
 import { explainForecast, type Forecasted, listSummaryRows } from "./words.js";

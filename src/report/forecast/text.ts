@@ -1,9 +1,10 @@
 // The production forecast of a cluster or a stack at a terminal.
-import type { Forecast } from "../../answers/forecast.js";
-import { roughDuration } from "../../notation/units/duration.js";
-import { assumptionLines } from "../words/groundsText.js";
-import { columns, type Paint, titled, wrapped } from "../words/layout.js";
-import type { Brief } from "../words/tenSeconds.js";
+
+import { roughDuration } from "../../input/units/duration.js";
+import type { Forecast } from "../../results/forecast.js";
+import { assumptionLines } from "../format/groundsText.js";
+import { columns, type Paint, titled, wrapped } from "../format/layout.js";
+import type { Brief } from "../format/tenSeconds.js";
 import {
   describeRisk,
   explainForecast,

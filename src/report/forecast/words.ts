@@ -1,11 +1,11 @@
 // The phrases in which the terminal, reports and the page show a production forecast.
 
-import type { Forecast } from "../../answers/forecast.js";
-import type { Estimate, Result } from "../../answers/result.js";
-import type { StackResult } from "../../answers/stack.js";
-import { roughDuration, YEAR } from "../../notation/units/duration.js";
-import { powerOf } from "../../notation/words/digits.js";
-import { phrase } from "../../notation/words/said.js";
+import { powerOf } from "../../input/format/digits.js";
+import { phrase } from "../../input/format/said.js";
+import { roughDuration, YEAR } from "../../input/units/duration.js";
+import type { Forecast } from "../../results/forecast.js";
+import type { Estimate, Result } from "../../results/result.js";
+import type { StackResult } from "../../results/stack.js";
 
 /** A result that can have a production forecast. */
 export type Forecasted = Result | StackResult;

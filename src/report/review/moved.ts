@@ -1,9 +1,9 @@
-import type { Estimate } from "../../answers/result.js";
-import type { Review, Reviewed } from "../../answers/review.js";
-import { placeText } from "../../notation/source/source.js";
-import { duration } from "../../notation/words/numbers.js";
-import { said } from "../../notation/words/said.js";
-import { listed, type Style, titled } from "../words/layout.js";
+import { duration } from "../../input/format/numbers.js";
+import { said } from "../../input/format/said.js";
+import { placeText } from "../../input/source/source.js";
+import type { Estimate } from "../../results/result.js";
+import type { Review, Reviewed } from "../../results/review.js";
+import { listed, type Style, titled } from "../format/layout.js";
 import { failoverText } from "./reviewText.js";
 
 type Service = Review["services"][number];

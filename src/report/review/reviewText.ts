@@ -1,10 +1,10 @@
-import type { Estimate } from "../../answers/result.js";
-import { type Read, type Review, type Reviewed, SEVERITIES } from "../../answers/review.js";
-import { placeText } from "../../notation/source/source.js";
-import { duration, rate } from "../../notation/words/numbers.js";
-import { counted, said } from "../../notation/words/said.js";
-import type { Finding } from "../../platforms/description/service.js";
-import { columns, inSections, listed, type Paint, titled, wrapped } from "../words/layout.js";
+import type { Finding } from "../../importers/description/service.js";
+import { duration, rate } from "../../input/format/numbers.js";
+import { counted, said } from "../../input/format/said.js";
+import { placeText } from "../../input/source/source.js";
+import type { Estimate } from "../../results/result.js";
+import { type Read, type Review, type Reviewed, SEVERITIES } from "../../results/review.js";
+import { columns, inSections, listed, type Paint, titled, wrapped } from "../format/layout.js";
 
 /** The first line of every answer about the files of other programs. */
 function understoodLine({ files, services }: Read): string {

@@ -1,7 +1,7 @@
-import { jsonText } from "../../answers/json.js";
-import type { Reviewed } from "../../answers/review.js";
-import { formatProblem, type Problem } from "../../notation/document/problem.js";
-import { said } from "../../notation/words/said.js";
+import { formatProblem, type Problem } from "../../input/diagnostics/problem.js";
+import { said } from "../../input/format/said.js";
+import { jsonText } from "../../results/json.js";
+import type { Reviewed } from "../../results/review.js";
 import { effectText } from "./reviewText.js";
 import { describeRule } from "./rules.js";
 

@@ -1,19 +1,19 @@
 import { z } from "zod";
-import { block, count, duration, whenMet } from "../../notation/document/fields.js";
-import type { Finding } from "../../notation/document/problem.js";
-import { alsoCalled } from "../../notation/document/synonyms.js";
-import type { Catalogue } from "../../notation/presets/presets.js";
+import type { Finding } from "../../input/diagnostics/problem.js";
+import { block, count, duration, whenMet } from "../../input/document/fields.js";
+import { alsoCalled } from "../../input/document/synonyms.js";
+import type { Catalogue } from "../../input/presets/presets.js";
 import { type AskedTime, oneTimeFindings } from "../../objectives/byClass.js";
-import { isOfDisk } from "../../platforms/incident/disk.js";
 import type { FaultKind, Members } from "../../platforms/protocol.js";
 import { OTHER_NAMES, PLATFORMS, type Platform, platformNamed } from "../../platforms/registry.js";
-import { defaultsOf, settingAssumptions, settingPaths, settingsOf } from "../../platforms/settings/defaults.js";
-import { settingFindings } from "../../platforms/settings/findings.js";
+import { isOfDisk } from "../../platforms/shared/incident/disk.js";
+import { defaultsOf, settingAssumptions, settingPaths, settingsOf } from "../../platforms/shared/settings/defaults.js";
+import { settingFindings } from "../../platforms/shared/settings/findings.js";
 import {
   listClientDefaults,
   warnOfAssumedConfiguration,
   warnOfUnusedClientSettings,
-} from "../../platforms/settings/warnings.js";
+} from "../../platforms/shared/settings/warnings.js";
 import { settingsField } from "../platform.js";
 import type { Drill } from "../scenario.js";
 import { threshold } from "./experimentSchema.js";

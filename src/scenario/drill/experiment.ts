@@ -1,11 +1,11 @@
-import type { Heartbeats, PartitionShape, Selector, StrikeKind, Target } from "../../cluster/drill/strike.js";
+import type { Heartbeats, PartitionShape, Selector, StrikeKind, Target } from "../../cluster/faultInjection/strike.js";
 import { detectionLaw } from "../../cluster/network/section/lossOf.js";
 import type { WrittenNetwork } from "../../cluster/network/section/networkSchema.js";
 import { nodesByDomain, type WrittenDomain } from "../../cluster/site/sitesSection.js";
-import type { Law } from "../../kernel/law.js";
-import { describeLaw, lawOf } from "../../notation/laws/law.js";
-import type { LawNotation } from "../../notation/laws/lawNotation.js";
-import { formatDuration } from "../../notation/units/duration.js";
+import { describeLaw, lawOf } from "../../input/distributions/law.js";
+import type { LawNotation } from "../../input/distributions/lawNotation.js";
+import { formatDuration } from "../../input/units/duration.js";
+import type { Law } from "../../kernel/distributions/law.js";
 import type { WrittenExperiment, WrittenFault } from "./experimentSchema.js";
 import type { Threshold } from "./threshold.js";
 

@@ -1,8 +1,8 @@
 import type { WrittenDomain } from "../../cluster/site/sitesSection.js";
-import { nearest } from "../../notation/document/nearest.js";
-import type { Finding, PathPart } from "../../notation/document/problem.js";
-import { lawOf } from "../../notation/laws/law.js";
-import { formatDuration } from "../../notation/units/duration.js";
+import { nearest } from "../../input/diagnostics/nearest.js";
+import type { Finding, PathPart } from "../../input/diagnostics/problem.js";
+import { lawOf } from "../../input/distributions/law.js";
+import { formatDuration } from "../../input/units/duration.js";
 import { type AskedTime, oneTimeFindings } from "../../objectives/byClass.js";
 import { nodesNamed, type Zones, zonesKnown } from "./experiment.js";
 import type { WrittenExperiment, WrittenFault } from "./experimentSchema.js";

@@ -1,12 +1,12 @@
 import { z } from "zod";
-import { SELECTORS, SHAPES, STRIKES } from "../../cluster/drill/strike.js";
-import { block, count, duration, quantity, ratio, share } from "../../notation/document/fields.js";
-import { alike } from "../../notation/document/keys.js";
-import { name } from "../../notation/document/name.js";
-import { nearest } from "../../notation/document/nearest.js";
-import { quote } from "../../notation/document/problem.js";
-import { law, span } from "../../notation/laws/lawNotation.js";
-import type { Parsed } from "../../notation/units/quantity.js";
+import { SELECTORS, SHAPES, STRIKES } from "../../cluster/faultInjection/strike.js";
+import { nearest } from "../../input/diagnostics/nearest.js";
+import { quote } from "../../input/diagnostics/problem.js";
+import { law, span } from "../../input/distributions/lawNotation.js";
+import { block, count, duration, quantity, ratio, share } from "../../input/document/fields.js";
+import { alike } from "../../input/document/keys.js";
+import { name } from "../../input/document/name.js";
+import type { Parsed } from "../../input/units/quantity.js";
 import { parseThreshold } from "./threshold.js";
 
 const MOST_TRIALS = 1_000_000;

@@ -1,7 +1,7 @@
-import { nearest } from "../../notation/document/nearest.js";
-import { type Finding, type PathPart, quote } from "../../notation/document/problem.js";
-import type { Absence } from "../../platforms/incident/absences.js";
+import { nearest } from "../../input/diagnostics/nearest.js";
+import { type Finding, type PathPart, quote } from "../../input/diagnostics/problem.js";
 import type { FaultKind, Members } from "../../platforms/protocol.js";
+import type { Absence } from "../../platforms/shared/incident/absences.js";
 
 /** One of several faults of a drill on a platform, as written. */
 export interface WrittenFault {

@@ -1,8 +1,8 @@
-import { alike } from "../../notation/document/keys.js";
-import { quote } from "../../notation/document/problem.js";
-import { formatDuration, parseDuration } from "../../notation/units/duration.js";
-import { type Parsed, resolveAmbiguity } from "../../notation/units/quantity.js";
-import { formatShare, parseShare } from "../../notation/units/share.js";
+import { quote } from "../../input/diagnostics/problem.js";
+import { alike } from "../../input/document/keys.js";
+import { formatDuration, parseDuration } from "../../input/units/duration.js";
+import { type Parsed, resolveAmbiguity } from "../../input/units/quantity.js";
+import { formatShare, parseShare } from "../../input/units/share.js";
 
 /** What of a drill must hold: "ttr p95 < 30s", "errorRate == 0", "p99 latency < 500ms". */
 export interface Threshold {

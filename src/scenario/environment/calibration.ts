@@ -1,7 +1,7 @@
 import { z } from "zod";
 import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
-import { stretched } from "../../kernel/laws/made/stretched.js";
-import { block } from "../../notation/document/fields.js";
+import { block } from "../../input/document/fields.js";
+import { stretched } from "../../kernel/distributions/composite/stretched.js";
 
 /** A calibration factor lies between this and its inverse. */
 export const MAX_CALIBRATION = 10_000;

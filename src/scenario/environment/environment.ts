@@ -1,6 +1,6 @@
 import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
 import type { ClusterSpec } from "../../cluster/spec.js";
-import type { Assumption } from "../../notation/presets/assumption.js";
+import type { Assumption } from "../../input/presets/assumption.js";
 import type { Calibration } from "./calibration.js";
 import type { EnvironmentName } from "./environmentSchema.js";
 

@@ -1,10 +1,10 @@
 import { z } from "zod";
-import { block, quantity, share } from "../../notation/document/fields.js";
-import { type Finding, quote } from "../../notation/document/problem.js";
-import { alsoCalled } from "../../notation/document/synonyms.js";
-import { law } from "../../notation/laws/lawNotation.js";
-import type { Parsed } from "../../notation/units/quantity.js";
-import { parseRate } from "../../notation/units/rate.js";
+import { type Finding, quote } from "../../input/diagnostics/problem.js";
+import { law } from "../../input/distributions/lawNotation.js";
+import { block, quantity, share } from "../../input/document/fields.js";
+import { alsoCalled } from "../../input/document/synonyms.js";
+import type { Parsed } from "../../input/units/quantity.js";
+import { parseRate } from "../../input/units/rate.js";
 import { calibration } from "./calibration.js";
 
 /** Where a cluster can run. With `none`, nothing fails but what the scenario describes. */

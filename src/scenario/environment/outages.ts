@@ -1,10 +1,10 @@
 import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
 import { buildDisruption, type WrittenDisruption } from "../../cluster/disruption/disruptionsSection.js";
 import { DISRUPTION_OF } from "../../cluster/site/sitesSpec.js";
-import { immediate } from "../../kernel/laws/immediate.js";
-import { shifted } from "../../kernel/laws/made/shifted.js";
-import { lawOf, lifeOf } from "../../notation/laws/law.js";
-import type { Defaults } from "../../notation/presets/defaults.js";
+import { lawOf, lifeOf } from "../../input/distributions/law.js";
+import type { Defaults } from "../../input/presets/defaults.js";
+import { shifted } from "../../kernel/distributions/composite/shifted.js";
+import { immediate } from "../../kernel/distributions/immediate.js";
 import type { Changes, Practice } from "./environmentSchema.js";
 import type { Enclosure } from "./placement.js";
 

@@ -1,5 +1,5 @@
-import { type Finding, type PathPart, quote } from "../../notation/document/problem.js";
-import type { Catalogue } from "../../notation/presets/presets.js";
+import { type Finding, type PathPart, quote } from "../../input/diagnostics/problem.js";
+import type { Catalogue } from "../../input/presets/presets.js";
 import { platformNamed } from "../../platforms/registry.js";
 import type { Written } from "../schema.js";
 import { listOf, priceListName } from "./prices.js";

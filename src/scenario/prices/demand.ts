@@ -1,5 +1,5 @@
-import { log1p, pow } from "../../kernel/maths.js";
-import { YEAR } from "../../notation/units/duration.js";
+import { YEAR } from "../../input/units/duration.js";
+import { log1p, pow } from "../../kernel/math/maths.js";
 
 /** Demand over the years. */
 export interface DemandCurve {

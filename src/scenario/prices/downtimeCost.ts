@@ -1,7 +1,7 @@
 import { z } from "zod";
 import type { PriceProfile, PriceWindow } from "../../cluster/demands/priceProfile.js";
-import { block, money, moneyRate, share, wage, workRate } from "../../notation/document/fields.js";
-import type { MoneyRate } from "../../notation/units/money.js";
+import { block, money, moneyRate, share, wage, workRate } from "../../input/document/fields.js";
+import type { MoneyRate } from "../../input/units/money.js";
 import { type DowntimeCost, growing } from "./growingCost.js";
 
 const HOURS = 24;

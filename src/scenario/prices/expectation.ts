@@ -1,11 +1,11 @@
 import { z } from "zod";
-import { block, quantity } from "../../notation/document/fields.js";
-import { quote } from "../../notation/document/problem.js";
-import { parseDuration, YEAR } from "../../notation/units/duration.js";
-import { parseMoney, parseMoneyRate } from "../../notation/units/money.js";
-import { firstOf, hasBound, type Parsed } from "../../notation/units/quantity.js";
-import { parseRate } from "../../notation/units/rate.js";
-import { parseShare } from "../../notation/units/share.js";
+import { quote } from "../../input/diagnostics/problem.js";
+import { block, quantity } from "../../input/document/fields.js";
+import { parseDuration, YEAR } from "../../input/units/duration.js";
+import { parseMoney, parseMoneyRate } from "../../input/units/money.js";
+import { firstOf, hasBound, type Parsed } from "../../input/units/quantity.js";
+import { parseRate } from "../../input/units/rate.js";
+import { parseShare } from "../../input/units/share.js";
 
 /**
  * Reads an expected figure into the unit figures are printed in. A duration becomes seconds, a rate (`1.96e-5/h`)

@@ -1,6 +1,6 @@
 import type { PriceProfile } from "../../cluster/demands/priceProfile.js";
-import { parseDuration } from "../../notation/units/duration.js";
-import type { MoneyRate } from "../../notation/units/money.js";
+import { parseDuration } from "../../input/units/duration.js";
+import type { MoneyRate } from "../../input/units/money.js";
 
 /** What an outage costs each second: from its beginning on, and more once it has lasted for long. */
 export interface DowntimeCost extends MoneyRate {

@@ -1,5 +1,5 @@
 import { architectureNamed } from "../../architectures/registry.js";
-import type { Finding } from "../../notation/document/problem.js";
+import type { Finding } from "../../input/diagnostics/problem.js";
 import { impossibleOf } from "../../objectives/registry.js";
 import type { Written } from "../schema.js";
 import { sitesFindings } from "./sitesNeeded.js";

@@ -9,8 +9,8 @@ import {
   moneyRate,
   share,
   workRate,
-} from "../../notation/document/fields.js";
-import { alsoCalled } from "../../notation/document/synonyms.js";
+} from "../../input/document/fields.js";
+import { alsoCalled } from "../../input/document/synonyms.js";
 import { objectives } from "../../objectives/asked.js";
 import { budget } from "../../objectives/budget.js";
 import { latencyP99 } from "../../objectives/latencyP99.js";

@@ -1,9 +1,9 @@
 import { z } from "zod";
-import { block, crews, moneyRate } from "../../notation/document/fields.js";
-import { nearest } from "../../notation/document/nearest.js";
-import { type Finding, quote } from "../../notation/document/problem.js";
-import { law } from "../../notation/laws/lawNotation.js";
-import { type Catalogue, namesUnder, type Preset } from "../../notation/presets/presets.js";
+import { nearest } from "../../input/diagnostics/nearest.js";
+import { type Finding, quote } from "../../input/diagnostics/problem.js";
+import { law } from "../../input/distributions/lawNotation.js";
+import { block, crews, moneyRate } from "../../input/document/fields.js";
+import { type Catalogue, namesUnder, type Preset } from "../../input/presets/presets.js";
 
 /** The contract that others are like unless they say. */
 const USUAL = "next-business-day";

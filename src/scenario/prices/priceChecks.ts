@@ -1,7 +1,7 @@
-import { nearest } from "../../notation/document/nearest.js";
-import { type Finding, type PathPart, quote } from "../../notation/document/problem.js";
-import { presetOf } from "../../notation/presets/defaults.js";
-import { type Catalogue, namesUnder } from "../../notation/presets/presets.js";
+import { nearest } from "../../input/diagnostics/nearest.js";
+import { type Finding, type PathPart, quote } from "../../input/diagnostics/problem.js";
+import { presetOf } from "../../input/presets/defaults.js";
+import { type Catalogue, namesUnder } from "../../input/presets/presets.js";
 import type { Price } from "../scenario.js";
 import type { Written } from "../schema.js";
 import {

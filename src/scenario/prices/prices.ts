@@ -1,8 +1,8 @@
-import { presetOf } from "../../notation/presets/defaults.js";
-import { type Catalogue, namesUnder, type Preset } from "../../notation/presets/presets.js";
-import { parseDuration, YEAR } from "../../notation/units/duration.js";
-import { parseMoney, parseMoneyRate } from "../../notation/units/money.js";
-import { firstOf } from "../../notation/units/quantity.js";
+import { presetOf } from "../../input/presets/defaults.js";
+import { type Catalogue, namesUnder, type Preset } from "../../input/presets/presets.js";
+import { parseDuration, YEAR } from "../../input/units/duration.js";
+import { parseMoney, parseMoneyRate } from "../../input/units/money.js";
+import { firstOf } from "../../input/units/quantity.js";
 import type { Contract, Price, PriceList } from "../scenario.js";
 import type { PriceValue } from "./pricesSchema.js";
 

@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { quantity } from "../../notation/document/fields.js";
-import { quote } from "../../notation/document/problem.js";
-import { parseDuration } from "../../notation/units/duration.js";
+import { quote } from "../../input/diagnostics/problem.js";
+import { quantity } from "../../input/document/fields.js";
+import { parseDuration } from "../../input/units/duration.js";
 import {
   type Money,
   type MoneyPerTerabyte,
@@ -9,8 +9,8 @@ import {
   parseMoney,
   parseMoneyPerData,
   parseMoneyRate,
-} from "../../notation/units/money.js";
-import { firstOf, type Parsed } from "../../notation/units/quantity.js";
+} from "../../input/units/money.js";
+import { firstOf, type Parsed } from "../../input/units/quantity.js";
 
 export type PriceValue = string | number | Money | MoneyRate | MoneyPerTerabyte;
 

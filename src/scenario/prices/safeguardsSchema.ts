@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { block } from "../../notation/document/fields.js";
-import { alsoCalled } from "../../notation/document/synonyms.js";
+import { block } from "../../input/document/fields.js";
+import { alsoCalled } from "../../input/document/synonyms.js";
 
 /** What a stateful design needs to be safe: one writer at a time, data that outlives a server, and a copy to restore. */
 export const SAFEGUARDS = ["fencing", "storage", "backup"] as const;

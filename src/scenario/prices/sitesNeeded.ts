@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { domainNames, nodesIn, type WrittenDomain } from "../../cluster/site/sitesSection.js";
-import { block, count, distance } from "../../notation/document/fields.js";
-import type { Finding } from "../../notation/document/problem.js";
-import { said } from "../../notation/words/said.js";
+import type { Finding } from "../../input/diagnostics/problem.js";
+import { block, count, distance } from "../../input/document/fields.js";
+import { said } from "../../input/format/said.js";
 import { latency } from "../../objectives/latency.js";
 
 /** Of places to choose from a plan combines so many; the first is where the others are measured from. */

@@ -1,8 +1,8 @@
 import type { WrittenDomain } from "../../cluster/site/sitesSection.js";
 import type { Dependency } from "../../cluster/stack/dependencies.js";
-import { lifeOf } from "../../notation/laws/law.js";
-import { defaultsFrom } from "../../notation/presets/defaults.js";
-import type { Catalogue } from "../../notation/presets/presets.js";
+import { lifeOf } from "../../input/distributions/law.js";
+import { defaultsFrom } from "../../input/presets/defaults.js";
+import type { Catalogue } from "../../input/presets/presets.js";
 import type { Member, Scenario, StackSpec } from "../scenario.js";
 import type { Written } from "../schema.js";
 import type { WrittenDependency, WrittenService, WrittenStack } from "./stackSchema.js";

@@ -1,6 +1,6 @@
 import { domainNames, everyDomain } from "../../cluster/site/sitesSection.js";
-import { knownName } from "../../notation/document/knownName.js";
-import { type Finding, MOST_PROBLEMS, type PathPart, quote } from "../../notation/document/problem.js";
+import { knownName } from "../../input/diagnostics/knownName.js";
+import { type Finding, MOST_PROBLEMS, type PathPart, quote } from "../../input/diagnostics/problem.js";
 import { oneTimeFindings } from "../../objectives/byClass.js";
 import { FIELDS_OF_ONE_CLUSTER } from "../../objectives/registry.js";
 import type { Written } from "../schema.js";

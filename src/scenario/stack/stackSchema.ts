@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { sites } from "../../cluster/site/sitesSection.js";
-import { availabilityShare, block, count, share } from "../../notation/document/fields.js";
-import { name } from "../../notation/document/name.js";
-import { life } from "../../notation/laws/lawNotation.js";
+import { life } from "../../input/distributions/lawNotation.js";
+import { availabilityShare, block, count, share } from "../../input/document/fields.js";
+import { name } from "../../input/document/name.js";
 import { clusterFields } from "../clusterFields.js";
 import { platform } from "../platform.js";
 

@@ -1,11 +1,11 @@
-import type { Comparison, Difference } from "../../answers/comparison.js";
-import type { Result } from "../../answers/result.js";
-import type { Sample } from "../../figures/sample.js";
-import { minus } from "../../kernel/estimators/estimates.js";
-import { pairedDifference } from "../../kernel/estimators/means/mean.js";
 import { SERVICE_DOWN } from "../../kernel/model.js";
+import { minus } from "../../kernel/statistics/estimates.js";
+import { pairedDifference } from "../../kernel/statistics/means/mean.js";
 import { task } from "../../kernel/tasks/task.js";
-import { Column, YEAR } from "../../readings/simulate/observers/observation.js";
+import type { Sample } from "../../metrics/sample.js";
+import type { Comparison, Difference } from "../../results/comparison.js";
+import type { Result } from "../../results/result.js";
+import { Column, YEAR } from "../../solvers/simulation/observers/observation.js";
 import { accountedFor, answerBy, answerFrom, choiceOf, type Question } from "../answer.js";
 import { listModeledOutages } from "../forecast/environmentOutages.js";
 import { type Ask, isOver, type Progress, withPart } from "../method/ask.js";

@@ -1,4 +1,4 @@
-import type { Problem } from "../../notation/document/problem.js";
+import type { Problem } from "../../input/diagnostics/problem.js";
 import type { Overrides } from "../../scenario/overrides.js";
 import type { Question } from "../answer.js";
 import { type Bought, copiesFor, type SameWork } from "./purchases.js";

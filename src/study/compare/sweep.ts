@@ -1,7 +1,7 @@
-import type { Result } from "../../answers/result.js";
-import type { Place, Sweep, SweepPoint, Varied } from "../../answers/sweep.js";
+import type { Problem } from "../../input/diagnostics/problem.js";
 import { task } from "../../kernel/tasks/task.js";
-import type { Problem } from "../../notation/document/problem.js";
+import type { Result } from "../../results/result.js";
+import type { Place, Sweep, SweepPoint, Varied } from "../../results/sweep.js";
 import { answerBy, type Question } from "../answer.js";
 import type { Ask } from "../method/ask.js";
 import { answersTo } from "../method/several.js";

@@ -1,12 +1,12 @@
 import type { Warning } from "../../cluster/section.js";
-import { masterKey } from "../../kernel/streams.js";
-import { clientsIncident } from "../../platforms/clients/withClients.js";
+import { masterKey } from "../../kernel/random/streams.js";
 import { platformNamed } from "../../platforms/registry.js";
-import { withValue } from "../../platforms/settings/settingsInForce.js";
-import { WITHOUT_EFFECT } from "../../platforms/settings/warnings.js";
-import { playIncident } from "../../readings/simulate/drill/incident.js";
-import { Simulation } from "../../readings/simulate/simulation.js";
+import { clientsIncident } from "../../platforms/shared/clients/withClients.js";
+import { withValue } from "../../platforms/shared/settings/settingsInForce.js";
+import { WITHOUT_EFFECT } from "../../platforms/shared/settings/warnings.js";
 import type { Drill } from "../../scenario/scenario.js";
+import { playIncident } from "../../solvers/simulation/drill/incident.js";
+import { Simulation } from "../../solvers/simulation/simulation.js";
 
 const COMPARED_TRIALS = 200;
 

@@ -1,8 +1,8 @@
-import type { Lane } from "../../answers/drill.js";
 import type { Cluster } from "../../cluster/cluster.js";
 import type { ClusterWorld } from "../../cluster/clusterWorld.js";
-import { type LaneState, nodeState, wholeStates } from "../../cluster/story/lanes.js";
-import { nodeName } from "../../cluster/story/storyWords.js";
+import { type LaneState, nodeState, wholeStates } from "../../cluster/trace/lanes.js";
+import { nodeName } from "../../cluster/trace/storyWords.js";
+import type { Lane } from "../../results/drill.js";
 
 interface Change {
   readonly at: number;

@@ -1,14 +1,14 @@
-import type { Phase, ThresholdResult } from "../../answers/drill.js";
 import type { Design } from "../../architectures/architecture.js";
-import { CARRIED, laneCount } from "../../cluster/drill/lanes.js";
 import type { DrillModel } from "../../cluster/drillModel.js";
+import { CARRIED, laneCount } from "../../cluster/faultInjection/lanes.js";
 import { leftOf, oldest } from "../../cluster/repair/backupSection.js";
-import { quantiles } from "../../figures/quantiles.js";
 import { DOWN } from "../../kernel/model.js";
-import type { Playing } from "../../readings/simulate/drill/drill.js";
+import { quantiles } from "../../metrics/quantiles.js";
+import type { Phase, ThresholdResult } from "../../results/drill.js";
 import type { ExperimentAsked } from "../../scenario/drill/experiment.js";
 import { isUpperLimit, keeps, type Statistic, type Threshold } from "../../scenario/drill/threshold.js";
 import type { Scenario } from "../../scenario/scenario.js";
+import type { Playing } from "../../solvers/simulation/drill/drill.js";
 import { type Requests, type Served, type Stretch, servedIn } from "../requests/flow.js";
 import { type Latency, latencyOf } from "../requests/latency.js";
 import { clipped, hasCapacity, UNLIMITED } from "../requests/spans.js";

@@ -1,10 +1,10 @@
 import { designsFor } from "../../architectures/registry.js";
-import type { Strike, StrikeKind } from "../../cluster/drill/strike.js";
-import { NEVER, strikeMode } from "../../cluster/drill/strike.js";
+import type { Strike, StrikeKind } from "../../cluster/faultInjection/strike.js";
+import { NEVER, strikeMode } from "../../cluster/faultInjection/strike.js";
 import type { Warning } from "../../cluster/section.js";
 import type { FailureModeSpec } from "../../cluster/spec.js";
-import type { Law } from "../../kernel/law.js";
-import { immediate } from "../../kernel/laws/immediate.js";
+import { immediate } from "../../kernel/distributions/immediate.js";
+import type { Law } from "../../kernel/distributions/law.js";
 import type { FaultKind } from "../../platforms/protocol.js";
 import { platformNamed } from "../../platforms/registry.js";
 import type { ExperimentAsked, FaultAsked } from "../../scenario/drill/experiment.js";

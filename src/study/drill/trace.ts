@@ -1,17 +1,17 @@
-import type { Happening, Standing } from "../../answers/drill.js";
 import type { Design } from "../../architectures/architecture.js";
 import { type ClusterModel, isClusterModel } from "../../cluster/model.js";
-import { allWell, statusOf } from "../../cluster/story/status.js";
-import { Storyteller } from "../../cluster/story/story.js";
-import type { Told } from "../../cluster/story/storyWords.js";
-import { causeOf } from "../../figures/figures.js";
+import { allWell, statusOf } from "../../cluster/trace/status.js";
+import { Storyteller } from "../../cluster/trace/story.js";
+import type { Told } from "../../cluster/trace/storyWords.js";
 import { DOWN, type Model, SERVICE_DOWN } from "../../kernel/model.js";
-import { masterKey } from "../../kernel/streams.js";
-import type { Entry } from "../../readings/simulate/drill/chronicle.js";
-import { overheard } from "../../readings/simulate/drill/overheard.js";
-import { Simulation } from "../../readings/simulate/simulation.js";
+import { masterKey } from "../../kernel/random/streams.js";
+import { causeOf } from "../../metrics/figures.js";
+import type { Happening, Standing } from "../../results/drill.js";
 import type { ExperimentAsked } from "../../scenario/drill/experiment.js";
 import type { Scenario } from "../../scenario/scenario.js";
+import type { Entry } from "../../solvers/simulation/drill/chronicle.js";
+import { overheard } from "../../solvers/simulation/drill/overheard.js";
+import { Simulation } from "../../solvers/simulation/simulation.js";
 import { playTold, stage } from "./playing.js";
 
 /** One replication as a story, as printed by `trace --json`. Seconds; happenings are counted from `at`. */

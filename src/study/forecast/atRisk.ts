@@ -1,11 +1,11 @@
-import type { Forecast } from "../../answers/forecast.js";
 import { DISRUPTION_CLASSES, type DisruptionClass } from "../../cluster/disruption/disruptionClass.js";
-import { type Estimate, exactly } from "../../kernel/estimators/estimates.js";
-import { exp } from "../../kernel/maths.js";
-import { YEAR } from "../../notation/units/duration.js";
-import { share } from "../../notation/words/numbers.js";
+import { share } from "../../input/format/numbers.js";
+import { YEAR } from "../../input/units/duration.js";
+import { exp } from "../../kernel/math/maths.js";
+import { type Estimate, exactly } from "../../kernel/statistics/estimates.js";
 import type { Held } from "../../objectives/objective.js";
 import type { RtoResult } from "../../objectives/results.js";
+import type { Forecast } from "../../results/forecast.js";
 import type { Scenario } from "../../scenario/scenario.js";
 import type { EnvironmentOutage } from "./environmentOutages.js";
 

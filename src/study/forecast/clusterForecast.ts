@@ -1,12 +1,12 @@
-import type { Forecast } from "../../answers/forecast.js";
 import { designNamed } from "../../architectures/registry.js";
 import type { ClusterSpec } from "../../cluster/spec.js";
-import type { Figures } from "../../figures/figures.js";
-import { simulatedFigures } from "../../figures/simulated.js";
-import { exponential } from "../../kernel/laws/exponential.js";
-import { YEAR } from "../../notation/units/duration.js";
-import type { Observation } from "../../readings/simulate/observers/observation.js";
+import { YEAR } from "../../input/units/duration.js";
+import { exponential } from "../../kernel/distributions/exponential.js";
+import type { Figures } from "../../metrics/figures.js";
+import { simulatedFigures } from "../../metrics/simulated.js";
+import type { Forecast } from "../../results/forecast.js";
 import type { Scenario } from "../../scenario/scenario.js";
+import type { Observation } from "../../solvers/simulation/observers/observation.js";
 import { DEFAULT_ASK } from "../method/ask.js";
 import { replicate } from "../method/replications.js";
 import type { Judged } from "./atRisk.js";

@@ -1,7 +1,7 @@
 import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
-import type { IndependentOutage } from "../../figures/inSeries.js";
-import type { Law } from "../../kernel/law.js";
-import { inTurn } from "../../kernel/laws/made/sum.js";
+import { inTurn } from "../../kernel/distributions/composite/sum.js";
+import type { Law } from "../../kernel/distributions/law.js";
+import type { IndependentOutage } from "../../metrics/inSeries.js";
 import type { Scenario } from "../../scenario/scenario.js";
 
 /** One cause of outages in an environment. Each outage takes down every service of the cluster. */

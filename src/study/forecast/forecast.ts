@@ -1,6 +1,6 @@
-import type { Forecast } from "../../answers/forecast.js";
-import type { Estimate } from "../../kernel/estimators/estimates.js";
-import { YEAR } from "../../notation/units/duration.js";
+import { YEAR } from "../../input/units/duration.js";
+import type { Estimate } from "../../kernel/statistics/estimates.js";
+import type { Forecast } from "../../results/forecast.js";
 import type { Scenario } from "../../scenario/scenario.js";
 import { type Judged, listTargetsAtRisk } from "./atRisk.js";
 import { listEnvironmentOutages, listModeledOutages, sumUnavailability } from "./environmentOutages.js";

@@ -1,6 +1,6 @@
-import type { Forecast } from "../../answers/forecast.js";
-import type { Figures } from "../../figures/figures.js";
-import { mixture } from "../../kernel/laws/made/mixture.js";
+import { mixture } from "../../kernel/distributions/composite/mixture.js";
+import type { Figures } from "../../metrics/figures.js";
+import type { Forecast } from "../../results/forecast.js";
 import type { Scenario, StackSpec } from "../../scenario/scenario.js";
 import type { Judged } from "./atRisk.js";
 import { listModeledOutages, sumUnavailability } from "./environmentOutages.js";

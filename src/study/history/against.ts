@@ -1,11 +1,11 @@
-import type { AgainstHistory } from "../../answers/fit.js";
-import type { Result } from "../../answers/result.js";
-import type { StackResult } from "../../answers/stack.js";
-import type { HistoryOptions } from "../../imports/outages/options.js";
-import type { Estimate } from "../../kernel/estimators/estimates.js";
-import { formatDuration, YEAR } from "../../notation/units/duration.js";
-import { said } from "../../notation/words/said.js";
+import type { HistoryOptions } from "../../importers/outages/options.js";
+import { said } from "../../input/format/said.js";
+import { formatDuration, YEAR } from "../../input/units/duration.js";
+import type { Estimate } from "../../kernel/statistics/estimates.js";
 import { type ServiceHours, serviceHoursOf } from "../../objectives/availability.js";
+import type { AgainstHistory } from "../../results/fit.js";
+import type { Result } from "../../results/result.js";
+import type { StackResult } from "../../results/stack.js";
 import type { Scenario } from "../../scenario/scenario.js";
 import type { Cause } from "./causes.js";
 import { drawModelError } from "./drift.js";

@@ -1,9 +1,9 @@
-import { IMPACTS, type Incident } from "../../imports/outages/history.js";
-import { isShortLabel, listLabels } from "../../imports/outages/labels.js";
-import type { Choices } from "../../imports/outages/options.js";
-import { quote } from "../../notation/document/problem.js";
-import { formatDuration } from "../../notation/units/duration.js";
-import { counted, said } from "../../notation/words/said.js";
+import { IMPACTS, type Incident } from "../../importers/outages/history.js";
+import { isShortLabel, listLabels } from "../../importers/outages/labels.js";
+import type { Choices } from "../../importers/outages/options.js";
+import { quote } from "../../input/diagnostics/problem.js";
+import { counted, said } from "../../input/format/said.js";
+import { formatDuration } from "../../input/units/duration.js";
 
 /** Whether an incident lies below the `--impact` threshold. One without a known severity never does. */
 export const isSlight = ({ impact }: Incident, { impact: least = "minor" }: Choices): boolean =>

@@ -1,10 +1,10 @@
-import { around, type History, type Span, type Truncation } from "../../imports/outages/history.js";
-import type { Choices } from "../../imports/outages/options.js";
-import { pow } from "../../kernel/maths.js";
-import { dayText } from "../../notation/dates/calendar.js";
-import { Unreadable } from "../../notation/source/source.js";
-import { formatDuration } from "../../notation/units/duration.js";
-import { DAY } from "../../notation/units/period.js";
+import { around, type History, type Span, type Truncation } from "../../importers/outages/history.js";
+import type { Choices } from "../../importers/outages/options.js";
+import { dayText } from "../../input/dates/calendar.js";
+import { Unreadable } from "../../input/source/source.js";
+import { formatDuration } from "../../input/units/duration.js";
+import { DAY } from "../../input/units/period.js";
+import { pow } from "../../kernel/math/maths.js";
 import { lengthOf, within } from "./outages.js";
 
 /**

@@ -1,7 +1,7 @@
-import { gamma } from "../../kernel/laws/gamma.js";
-import { exp } from "../../kernel/maths.js";
-import type { Stream } from "../../kernel/stream.js";
-import { masterKey, Streams } from "../../kernel/streams.js";
+import { gamma } from "../../kernel/distributions/gamma.js";
+import { exp } from "../../kernel/math/maths.js";
+import type { Stream } from "../../kernel/random/stream.js";
+import { masterKey, Streams } from "../../kernel/random/streams.js";
 
 /** The share of periods that a prediction interval holds. */
 export const PREDICTION_LEVEL = 0.95;

@@ -1,6 +1,6 @@
-import type { AgainstHistory } from "../../answers/fit.js";
-import type { Forecast } from "../../answers/forecast.js";
-import { YEAR } from "../../notation/units/duration.js";
+import { YEAR } from "../../input/units/duration.js";
+import type { AgainstHistory } from "../../results/fit.js";
+import type { Forecast } from "../../results/forecast.js";
 import { calibrateOutage, MAX_CALIBRATION } from "../../scenario/environment/calibration.js";
 import type { Scenario } from "../../scenario/scenario.js";
 import { type EnvironmentOutage, listEnvironmentOutages, sumUnavailability } from "../forecast/environmentOutages.js";

@@ -1,5 +1,5 @@
-import { around, type Incident, type Span } from "../../imports/outages/history.js";
-import { subtractSpans } from "../../imports/outages/spans.js";
+import { around, type Incident, type Span } from "../../importers/outages/history.js";
+import { subtractSpans } from "../../importers/outages/spans.js";
 import { lengthOf, type Outage, type Track, totalOf, trackOf, within } from "./outages.js";
 
 /** Builds the track of a service whose state is known only in some spans. Undefined where none of them is in the period. */

@@ -1,5 +1,5 @@
-import { type Problem, quote } from "../../notation/document/problem.js";
-import { parseDuration, YEAR } from "../../notation/units/duration.js";
+import { type Problem, quote } from "../../input/diagnostics/problem.js";
+import { parseDuration, YEAR } from "../../input/units/duration.js";
 
 const LONGEST_YEARS = 100;
 

@@ -1,4 +1,4 @@
-import type { Incident, Span } from "../../imports/outages/history.js";
+import type { Incident, Span } from "../../importers/outages/history.js";
 import { CAUSES, type Cause, PLANNED_WORK } from "./causes.js";
 
 export interface Outage extends Span {

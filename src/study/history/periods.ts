@@ -1,9 +1,9 @@
-import type { Quantiles } from "../../kernel/estimators/estimates.js";
-import { compensatedSum } from "../../kernel/estimators/sum.js";
-import { pow } from "../../kernel/maths.js";
-import { normalQuantile } from "../../kernel/special/distributions.js";
-import type { Stream } from "../../kernel/stream.js";
-import { DAY } from "../../notation/units/period.js";
+import { DAY } from "../../input/units/period.js";
+import { pow } from "../../kernel/math/maths.js";
+import { normalQuantile } from "../../kernel/math/special/distributions.js";
+import type { Stream } from "../../kernel/random/stream.js";
+import type { Quantiles } from "../../kernel/statistics/estimates.js";
+import { compensatedSum } from "../../kernel/statistics/sum.js";
 import type { ServiceHours } from "../../objectives/availability.js";
 import { servedUntil } from "../work/serviceHours.js";
 import { createStream, type Factors } from "./drift.js";

@@ -1,11 +1,11 @@
-import type { Span } from "../../imports/outages/history.js";
-import type { HistoryOptions } from "../../imports/outages/options.js";
-import { type TimeZone, toUtc } from "../../notation/dates/timeZone.js";
-import type { Problem } from "../../notation/document/problem.js";
-import { lengthOf, parseDayHours } from "../../notation/units/dayHours.js";
-import { DAY } from "../../notation/units/period.js";
-import type { Parsed } from "../../notation/units/quantity.js";
-import { parseWeekdays } from "../../notation/units/weekdays.js";
+import type { Span } from "../../importers/outages/history.js";
+import type { HistoryOptions } from "../../importers/outages/options.js";
+import { type TimeZone, toUtc } from "../../input/dates/timeZone.js";
+import type { Problem } from "../../input/diagnostics/problem.js";
+import { lengthOf, parseDayHours } from "../../input/units/dayHours.js";
+import { DAY } from "../../input/units/period.js";
+import type { Parsed } from "../../input/units/quantity.js";
+import { parseWeekdays } from "../../input/units/weekdays.js";
 import { type ServiceHours, serviceHoursOf } from "../../objectives/availability.js";
 import type { Track } from "./outages.js";
 

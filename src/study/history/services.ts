@@ -1,10 +1,10 @@
-import type { History, Incident } from "../../imports/outages/history.js";
-import { listLabels, normalizeLabel } from "../../imports/outages/labels.js";
-import { wordsOfName } from "../../imports/outages/names.js";
-import { editDistance, nearest } from "../../notation/document/nearest.js";
-import { quote } from "../../notation/document/problem.js";
-import { Unreadable } from "../../notation/source/source.js";
-import { counted, said } from "../../notation/words/said.js";
+import type { History, Incident } from "../../importers/outages/history.js";
+import { listLabels, normalizeLabel } from "../../importers/outages/labels.js";
+import { wordsOfName } from "../../importers/outages/names.js";
+import { editDistance, nearest } from "../../input/diagnostics/nearest.js";
+import { quote } from "../../input/diagnostics/problem.js";
+import { counted, said } from "../../input/format/said.js";
+import { Unreadable } from "../../input/source/source.js";
 
 const UNNAMED = "(not named)";
 const EVERY_SERVICE = /^(all( ?(services|systems|components|sites|nodes|hosts))?|everything|\*)$/i;

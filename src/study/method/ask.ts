@@ -1,6 +1,6 @@
-import type { Method } from "../../answers/result.js";
-import type { ExactOptions } from "../../figures/exact.js";
-import type { Effort } from "../../readings/accelerate/accelerate.js";
+import type { ExactOptions } from "../../metrics/exact.js";
+import type { Method } from "../../results/result.js";
+import type { Effort } from "../../solvers/rareEvent/accelerate.js";
 
 /** What of an ask or a plan says how long it may take. Nobody below the command line looks at a clock: who does, brings it along. */
 export interface TimeLimit {

@@ -1,4 +1,4 @@
-import type { Method } from "../../answers/result.js";
+import type { Method } from "../../results/result.js";
 import { type AcceleratedRun, rough } from "./accelerated.js";
 import type { Replications } from "./replications.js";
 

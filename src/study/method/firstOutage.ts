@@ -1,12 +1,12 @@
-import type { Estimate } from "../../answers/result.js";
-import type { Sample } from "../../figures/sample.js";
-import { meanInterval } from "../../kernel/estimators/means/mean.js";
 import { DOWN, type Model } from "../../kernel/model.js";
+import { masterKey } from "../../kernel/random/streams.js";
 import { remembered } from "../../kernel/remembered.js";
-import { masterKey } from "../../kernel/streams.js";
+import { meanInterval } from "../../kernel/statistics/means/mean.js";
 import { task } from "../../kernel/tasks/task.js";
-import { Column } from "../../readings/simulate/observers/observation.js";
-import { Simulation } from "../../readings/simulate/simulation.js";
+import type { Sample } from "../../metrics/sample.js";
+import type { Estimate } from "../../results/result.js";
+import { Column } from "../../solvers/simulation/observers/observation.js";
+import { Simulation } from "../../solvers/simulation/simulation.js";
 import { type Ask, isOver, type TimeLimit } from "./ask.js";
 import { Blocks } from "./blocks.js";
 import { isWide } from "./wide.js";

@@ -1,6 +1,6 @@
-import { said } from "../../notation/words/said.js";
-import { type Observation, YEAR } from "../../readings/simulate/observers/observation.js";
-import { mostEvents, type Pace } from "../../readings/simulate/tooManyEvents.js";
+import { said } from "../../input/format/said.js";
+import { type Observation, YEAR } from "../../solvers/simulation/observers/observation.js";
+import { mostEvents, type Pace } from "../../solvers/simulation/tooManyEvents.js";
 import type { TimeLimit } from "./ask.js";
 
 /** Fewer replications tell little of how much they differ: where the work allowed is over before, shorter ones are made. */

@@ -1,11 +1,11 @@
-import { outageEvents } from "../../figures/sample.js";
-import { effectiveEvents } from "../../kernel/estimators/events.js";
 import type { Model } from "../../kernel/model.js";
-import { masterKey } from "../../kernel/streams.js";
-import { EFFORT, type Effort } from "../../readings/accelerate/accelerate.js";
-import { type Pilot, pilot } from "../../readings/accelerate/pilot.js";
-import { enumerate, TooManyStates } from "../../readings/enumerate/enumerate.js";
-import { type Observation, YEAR } from "../../readings/simulate/observers/observation.js";
+import { masterKey } from "../../kernel/random/streams.js";
+import { effectiveEvents } from "../../kernel/statistics/events.js";
+import { outageEvents } from "../../metrics/sample.js";
+import { enumerate, TooManyStates } from "../../solvers/markov/stateSpace/enumerate.js";
+import { EFFORT, type Effort } from "../../solvers/rareEvent/accelerate.js";
+import { type Pilot, pilot } from "../../solvers/rareEvent/pilot.js";
+import { type Observation, YEAR } from "../../solvers/simulation/observers/observation.js";
 import { AcceleratedRun, acceleratedEvents, crudeEvents, PILOT_EVENTS, TOO_LATE } from "./accelerated.js";
 import { type Ask, isOver } from "./ask.js";
 import type { Signs } from "./choice.js";

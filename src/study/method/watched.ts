@@ -1,11 +1,11 @@
 import type { Model } from "../../kernel/model.js";
+import { masterKey } from "../../kernel/random/streams.js";
 import { remembered } from "../../kernel/remembered.js";
-import { masterKey } from "../../kernel/streams.js";
 import { task } from "../../kernel/tasks/task.js";
 import { TooMuch } from "../../kernel/tooMuch.js";
-import { type Observation, YEAR } from "../../readings/simulate/observers/observation.js";
-import { mostEvents, type Pace } from "../../readings/simulate/tooManyEvents.js";
-import { handlersOf, Watch } from "../../readings/simulate/watch.js";
+import { type Observation, YEAR } from "../../solvers/simulation/observers/observation.js";
+import { mostEvents, type Pace } from "../../solvers/simulation/tooManyEvents.js";
+import { handlersOf, Watch } from "../../solvers/simulation/watch.js";
 import { Blocks } from "./blocks.js";
 import { OutOfTime } from "./length.js";
 

@@ -1,5 +1,5 @@
-import { LANE } from "../../cluster/drill/lanes.js";
-import type { Trajectory } from "../../readings/simulate/drill/drill.js";
+import { LANE } from "../../cluster/faultInjection/lanes.js";
+import type { Trajectory } from "../../solvers/simulation/drill/drill.js";
 
 /** What a lane finds for a while: from the levels of a drill. */
 export interface Lane {

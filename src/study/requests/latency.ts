@@ -1,6 +1,6 @@
-import type { Phase } from "../../answers/drill.js";
-import { exp } from "../../kernel/maths.js";
-import { type Sojourn, sojourn } from "../../kernel/queue.js";
+import { exp } from "../../kernel/math/maths.js";
+import { type Sojourn, sojourn } from "../../kernel/math/queue.js";
+import type { Phase } from "../../results/drill.js";
 import { capacityOf, type Requests, type Stretch } from "./flow.js";
 
 /** Mean and quantiles of what requests take, in seconds. */

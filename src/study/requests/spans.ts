@@ -1,4 +1,4 @@
-import type { RequestsSpan } from "../../answers/drill.js";
+import type { RequestsSpan } from "../../results/drill.js";
 import type { Requests, Stretch } from "./flow.js";
 import { latencyOf } from "./latency.js";
 

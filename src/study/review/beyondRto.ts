@@ -1,8 +1,8 @@
-import { inForce } from "../../imports/inForce.js";
-import { notated, valuesOf } from "../../imports/scenarioOf.js";
-import type { Catalogue } from "../../notation/presets/presets.js";
-import { formatDuration } from "../../notation/units/duration.js";
-import type { Finding, Service } from "../../platforms/description/service.js";
+import type { Finding, Service } from "../../importers/description/service.js";
+import { inForce } from "../../importers/inForce.js";
+import { notated, valuesOf } from "../../importers/scenarioOf.js";
+import type { Catalogue } from "../../input/presets/presets.js";
+import { formatDuration } from "../../input/units/duration.js";
 import { ROUND_TIMES } from "../shorterTimeout.js";
 import type { Gauge } from "./gauge.js";
 

@@ -1,11 +1,11 @@
-import type { Estimate, Quantiles } from "../../answers/result.js";
-import { quantiles } from "../../figures/quantiles.js";
-import { settingsIn } from "../../imports/inForce.js";
-import { valuesIn } from "../../imports/scenarioOf.js";
+import type { Service } from "../../importers/description/service.js";
+import { settingsIn } from "../../importers/inForce.js";
+import { valuesIn } from "../../importers/scenarioOf.js";
+import type { Catalogue } from "../../input/presets/presets.js";
 import { madeOnce } from "../../kernel/remembered.js";
-import type { Catalogue } from "../../notation/presets/presets.js";
-import type { Service } from "../../platforms/description/service.js";
+import { quantiles } from "../../metrics/quantiles.js";
 import type { FaultKind } from "../../platforms/protocol.js";
+import type { Estimate, Quantiles } from "../../results/result.js";
 import { NO_ENVIRONMENT } from "../../scenario/environment/environment.js";
 import { readScenario } from "../../scenario/readScenario.js";
 import type { Scenario } from "../../scenario/scenario.js";

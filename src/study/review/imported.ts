@@ -1,10 +1,10 @@
-import type { Imported, Read } from "../../answers/review.js";
-import { scenarioOf, summaryOf, valuesIn, valuesOf } from "../../imports/scenarioOf.js";
-import type { System } from "../../imports/system.js";
-import { REGION_LOSS } from "../../imports/terraform/config.js";
-import type { Field } from "../../notation/document/commentedYaml.js";
-import { placeText } from "../../notation/source/source.js";
-import { said } from "../../notation/words/said.js";
+import { scenarioOf, summaryOf, valuesIn, valuesOf } from "../../importers/scenarioOf.js";
+import type { System } from "../../importers/system.js";
+import { REGION_LOSS } from "../../importers/terraform/config.js";
+import { said } from "../../input/format/said.js";
+import { placeText } from "../../input/source/source.js";
+import type { Field } from "../../input/yaml/commentedYaml.js";
+import type { Imported, Read } from "../../results/review.js";
 import type { EnvironmentName } from "../../scenario/environment/environmentSchema.js";
 
 /** What was understood of a system, as plain data. */

@@ -1,9 +1,9 @@
-import type { Estimate } from "../../answers/result.js";
-import { type Review, type Reviewed, SEVERITIES } from "../../answers/review.js";
-import { changed, nodesOf } from "../../imports/scenarioOf.js";
-import type { System } from "../../imports/system.js";
-import type { Catalogue } from "../../notation/presets/presets.js";
-import type { Effect, Service } from "../../platforms/description/service.js";
+import type { Effect, Service } from "../../importers/description/service.js";
+import { changed, nodesOf } from "../../importers/scenarioOf.js";
+import type { System } from "../../importers/system.js";
+import type { Catalogue } from "../../input/presets/presets.js";
+import type { Estimate } from "../../results/result.js";
+import { type Review, type Reviewed, SEVERITIES } from "../../results/review.js";
 import type { Progress } from "../method/ask.js";
 import { beyondRto } from "./beyondRto.js";
 import { type Gauge, gaugeWith } from "./gauge.js";

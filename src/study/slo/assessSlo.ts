@@ -1,10 +1,10 @@
-import type { Result } from "../../answers/result.js";
-import type { SloResult } from "../../answers/slo.js";
-import type { StackResult } from "../../answers/stack.js";
 import { designNamed } from "../../architectures/registry.js";
 import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
 import type { ClusterSpec } from "../../cluster/spec.js";
-import { YEAR } from "../../notation/units/duration.js";
+import { YEAR } from "../../input/units/duration.js";
+import type { Result } from "../../results/result.js";
+import type { SloResult } from "../../results/slo.js";
+import type { StackResult } from "../../results/stack.js";
 import type { Scenario } from "../../scenario/scenario.js";
 import type { Slo } from "../../scenario/slo.js";
 import { observationOf, type Question } from "../answer.js";

@@ -1,5 +1,5 @@
-import { expm1 } from "../../kernel/maths.js";
-import type { OutageRate } from "../../readings/mission/outageRates.js";
+import { expm1 } from "../../kernel/math/maths.js";
+import type { OutageRate } from "../../solvers/markov/transient/outageRates.js";
 
 /** Grid points in the error budget. Most small numbers divide it, so that a fixed outage of a third of the budget lies on the grid. */
 const GRID = 840;

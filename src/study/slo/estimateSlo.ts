@@ -1,7 +1,7 @@
-import type { SloFigures } from "../../answers/slo.js";
-import { type Estimate, exactly } from "../../kernel/estimators/estimates.js";
-import type { WindowLimits } from "../../readings/simulate/windowWatch.js";
+import { type Estimate, exactly } from "../../kernel/statistics/estimates.js";
+import type { SloFigures } from "../../results/slo.js";
 import type { Slo } from "../../scenario/slo.js";
+import type { WindowLimits } from "../../solvers/simulation/windowWatch.js";
 import type { Ask } from "../method/ask.js";
 import { computeLongOutageProbability, computeMissProbability } from "./compoundPoisson.js";
 import { RareOutages } from "./rareOutages.js";

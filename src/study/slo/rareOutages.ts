@@ -1,7 +1,7 @@
-import type { WeightedDurations } from "../../kernel/estimators/durations/weightedDurations.js";
-import { type Estimate, exactly } from "../../kernel/estimators/estimates.js";
-import { meanInterval } from "../../kernel/estimators/means/mean.js";
-import { computeOutageRates, type OutageRate } from "../../readings/mission/outageRates.js";
+import type { WeightedDurations } from "../../kernel/statistics/durations/weightedDurations.js";
+import { type Estimate, exactly } from "../../kernel/statistics/estimates.js";
+import { meanInterval } from "../../kernel/statistics/means/mean.js";
+import { computeOutageRates, type OutageRate } from "../../solvers/markov/transient/outageRates.js";
 import { AcceleratedRun } from "../method/accelerated.js";
 import type { Ask } from "../method/ask.js";
 import { isSolvable } from "../method/signs.js";

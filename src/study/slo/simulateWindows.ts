@@ -1,13 +1,13 @@
-import { causeOf } from "../../figures/figures.js";
-import type { WeightedDurations } from "../../kernel/estimators/durations/weightedDurations.js";
-import type { Estimate } from "../../kernel/estimators/estimates.js";
-import { compensatedSum, squaresAbout } from "../../kernel/estimators/sum.js";
+import { betaQuantile } from "../../kernel/math/special/distributions.js";
 import { type Model, SERVICE_DOWN } from "../../kernel/model.js";
-import { betaQuantile } from "../../kernel/special/distributions.js";
-import { masterKey } from "../../kernel/streams.js";
-import { Column, type Observation, YEAR } from "../../readings/simulate/observers/observation.js";
-import { handlersOf } from "../../readings/simulate/watch.js";
-import { type WindowLimits, WindowWatch } from "../../readings/simulate/windowWatch.js";
+import { masterKey } from "../../kernel/random/streams.js";
+import type { WeightedDurations } from "../../kernel/statistics/durations/weightedDurations.js";
+import type { Estimate } from "../../kernel/statistics/estimates.js";
+import { compensatedSum, squaresAbout } from "../../kernel/statistics/sum.js";
+import { causeOf } from "../../metrics/figures.js";
+import { Column, type Observation, YEAR } from "../../solvers/simulation/observers/observation.js";
+import { handlersOf } from "../../solvers/simulation/watch.js";
+import { type WindowLimits, WindowWatch } from "../../solvers/simulation/windowWatch.js";
 import { type Ask, isOver } from "../method/ask.js";
 import { paceOfFirst, shorter, TooLong } from "../method/length.js";
 

@@ -1,8 +1,8 @@
 import { type Model, SERVICE_DOWN } from "../../kernel/model.js";
-import { type Chain, levelVector } from "../../readings/enumerate/chain.js";
-import { enumerate, TooManyStates } from "../../readings/enumerate/enumerate.js";
-import { steadyState } from "../../readings/longRun/steadyState.js";
-import { occupation } from "../../readings/mission/occupation.js";
+import { type Chain, levelVector } from "../../solvers/markov/stateSpace/chain.js";
+import { enumerate, TooManyStates } from "../../solvers/markov/stateSpace/enumerate.js";
+import { steadyState } from "../../solvers/markov/steadyState/steadyState.js";
+import { occupation } from "../../solvers/markov/transient/occupation.js";
 import { worthTrying } from "../method/wide.js";
 
 /** A Markov chain with its steady state. */

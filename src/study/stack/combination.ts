@@ -1,7 +1,7 @@
-import type { Estimate } from "../../answers/result.js";
 import type { Standing } from "../../cluster/stack/dependencies.js";
-import { atMostAll, exactly, times } from "../../kernel/estimators/estimates.js";
-import type { Diagram, Statement } from "../../kernel/structure/diagram.js";
+import type { Diagram, Statement } from "../../kernel/decisionDiagram/diagram.js";
+import { atMostAll, exactly, times } from "../../kernel/statistics/estimates.js";
+import type { Estimate } from "../../results/result.js";
 import type { StackSpec } from "../../scenario/scenario.js";
 import { type Cause, structureOf } from "./structure.js";
 

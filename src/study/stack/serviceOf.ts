@@ -1,9 +1,9 @@
-import type { Estimate } from "../../answers/result.js";
-import type { Outages, ServiceResult } from "../../answers/stack.js";
 import { perfectLevels, serviceLevel, serviceOutages } from "../../cluster/stack/stackModel.js";
-import type { Figures } from "../../figures/figures.js";
-import { complement, times, UNKNOWN } from "../../kernel/estimators/estimates.js";
-import { YEAR } from "../../readings/simulate/observers/observation.js";
+import { complement, times, UNKNOWN } from "../../kernel/statistics/estimates.js";
+import type { Figures } from "../../metrics/figures.js";
+import type { Estimate } from "../../results/result.js";
+import type { Outages, ServiceResult } from "../../results/stack.js";
+import { YEAR } from "../../solvers/simulation/observers/observation.js";
 import type { Combination } from "./combination.js";
 import type { Alone } from "./members.js";
 import { understoodOf } from "./stackGrounds.js";

@@ -1,8 +1,8 @@
-import type { Insight } from "../../answers/result.js";
-import type { SinglePoint } from "../../answers/stack.js";
-import { faultsOf } from "../../figures/insight.js";
-import { enumerate, TooManyStates } from "../../readings/enumerate/enumerate.js";
+import { faultsOf } from "../../metrics/insight.js";
+import type { Insight } from "../../results/result.js";
+import type { SinglePoint } from "../../results/stack.js";
 import type { Scenario } from "../../scenario/scenario.js";
+import { enumerate, TooManyStates } from "../../solvers/markov/stateSpace/enumerate.js";
 import type { Question } from "../answer.js";
 import type { Combination } from "./combination.js";
 import { domainsOf, type StackQuestion, withoutStrikes } from "./stackQuestion.js";

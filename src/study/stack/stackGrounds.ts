@@ -1,10 +1,10 @@
-import type { Assumption, Estimate, Result } from "../../answers/result.js";
-import type { StackResult } from "../../answers/stack.js";
-import type { Figures } from "../../figures/figures.js";
-import { REPLACED, replacedLaws } from "../../figures/replaced.js";
-import { formatDuration } from "../../notation/units/duration.js";
-import { formatShare } from "../../notation/units/share.js";
-import { counted, said } from "../../notation/words/said.js";
+import { counted, said } from "../../input/format/said.js";
+import { formatDuration } from "../../input/units/duration.js";
+import { formatShare } from "../../input/units/share.js";
+import type { Figures } from "../../metrics/figures.js";
+import { REPLACED, replacedLaws } from "../../metrics/replaced.js";
+import type { Assumption, Estimate, Result } from "../../results/result.js";
+import type { StackResult } from "../../results/stack.js";
 import type { Member, Scenario } from "../../scenario/scenario.js";
 import { assumptionsOf as assumptionsOfCluster } from "../answer.js";
 import { listInputWarnings } from "../inputWarnings.js";

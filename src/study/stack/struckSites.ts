@@ -1,4 +1,3 @@
-import type { Estimate, Result } from "../../answers/result.js";
 import { NO_COMMON_CAUSE } from "../../cluster/node/commonCauseSection.js";
 import { fromTheTop } from "../../cluster/stack/dependencies.js";
 import {
@@ -8,16 +7,17 @@ import {
   serviceLevel,
   serviceOutages,
 } from "../../cluster/stack/stackModel.js";
-import { bunched } from "../../kernel/estimators/bunched.js";
-import { added, atMostAll, exactly, times } from "../../kernel/estimators/estimates.js";
-import { positiveTotalInterval } from "../../kernel/estimators/means/positiveTotal.js";
-import { nextLook } from "../../kernel/estimators/stopping.js";
-import { compensatedSum } from "../../kernel/estimators/sum.js";
+import { masterKey } from "../../kernel/random/streams.js";
 import { remembered } from "../../kernel/remembered.js";
-import { masterKey } from "../../kernel/streams.js";
+import { bunched } from "../../kernel/statistics/bunched.js";
+import { added, atMostAll, exactly, times } from "../../kernel/statistics/estimates.js";
+import { positiveTotalInterval } from "../../kernel/statistics/means/positiveTotal.js";
+import { nextLook } from "../../kernel/statistics/stopping.js";
+import { compensatedSum } from "../../kernel/statistics/sum.js";
 import { task } from "../../kernel/tasks/task.js";
-import { Aftermath, type Followed, rateOf, type Span, type Strike } from "../../readings/accelerate/aftermath.js";
-import { YEAR } from "../../readings/simulate/observers/observation.js";
+import type { Estimate, Result } from "../../results/result.js";
+import { Aftermath, type Followed, rateOf, type Span, type Strike } from "../../solvers/rareEvent/aftermath.js";
+import { YEAR } from "../../solvers/simulation/observers/observation.js";
 import { type Ask, isOver, withPart } from "../method/ask.js";
 import { Blocks } from "../method/blocks.js";
 import { Rows } from "../method/rows.js";

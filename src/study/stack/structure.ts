@@ -1,5 +1,5 @@
 import { type Dependencies, endToEnd, fromTheTop, type Standing, standings } from "../../cluster/stack/dependencies.js";
-import { Diagram, MOST_STEPS, type Statement, TooEntangled } from "../../kernel/structure/diagram.js";
+import { Diagram, MOST_STEPS, type Statement, TooEntangled } from "../../kernel/decisionDiagram/diagram.js";
 
 /** What may be so of a service: it is down by itself, does less by itself, or a storm harms it, by the number of the dependency. */
 export interface Cause {

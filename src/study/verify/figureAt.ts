@@ -1,5 +1,5 @@
-import { nearest } from "../../notation/document/nearest.js";
-import { MOST_PROBLEMS } from "../../notation/document/problem.js";
+import { nearest } from "../../input/diagnostics/nearest.js";
+import { MOST_PROBLEMS } from "../../input/diagnostics/problem.js";
 
 /** What stands at a path of a result. */
 export type Found =

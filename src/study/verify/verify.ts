@@ -1,4 +1,4 @@
-import type { Check } from "../../answers/verify.js";
+import type { Check } from "../../results/verify.js";
 import type { Expectation } from "../../scenario/prices/expectation.js";
 import { type Found, figuresOf } from "./figureAt.js";
 

@@ -1,11 +1,11 @@
-import type { Result } from "../../answers/result.js";
-import type { StackResult } from "../../answers/stack.js";
-import type { Check } from "../../answers/verify.js";
 import type { Design } from "../../architectures/architecture.js";
-import { approximates } from "../../figures/exact.js";
-import { TooManyStates } from "../../readings/enumerate/enumerate.js";
+import { approximates } from "../../metrics/exact.js";
+import type { Result } from "../../results/result.js";
+import type { StackResult } from "../../results/stack.js";
+import type { Check } from "../../results/verify.js";
 import type { ExperimentAsked } from "../../scenario/drill/experiment.js";
 import type { Drill, Scenario } from "../../scenario/scenario.js";
+import { TooManyStates } from "../../solvers/markov/stateSpace/enumerate.js";
 import { answer } from "../answer.js";
 import { playDrill } from "../drill/drill.js";
 import { playExperiment } from "../drill/experiment.js";

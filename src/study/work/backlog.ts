@@ -1,11 +1,11 @@
 import type { StreamSpec } from "../../cluster/demands/streamSection.js";
 import type { LoadSpec } from "../../cluster/spec.js";
-import { Durations } from "../../kernel/estimators/durations/durations.js";
-import { ratioInterval } from "../../kernel/estimators/means/ratio.js";
-import { shareOfTime } from "../../kernel/estimators/shares/shareOfTime.js";
 import type { Model } from "../../kernel/model.js";
-import type { Account } from "../../readings/simulate/observers/account.js";
-import { YEAR } from "../../readings/simulate/observers/observation.js";
+import { Durations } from "../../kernel/statistics/durations/durations.js";
+import { ratioInterval } from "../../kernel/statistics/means/ratio.js";
+import { shareOfTime } from "../../kernel/statistics/shares/shareOfTime.js";
+import type { Account } from "../../solvers/simulation/observers/account.js";
+import { YEAR } from "../../solvers/simulation/observers/observation.js";
 import { DAY, type DemandOver } from "./demandOver.js";
 import { perYear, Violations, yearWithout } from "./violations.js";
 

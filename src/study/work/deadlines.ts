@@ -1,7 +1,7 @@
 import type { BatchSpec } from "../../cluster/demands/batchSection.js";
 import { DOWN, type Model } from "../../kernel/model.js";
-import type { Account } from "../../readings/simulate/observers/account.js";
-import { YEAR } from "../../readings/simulate/observers/observation.js";
+import type { Account } from "../../solvers/simulation/observers/account.js";
+import { YEAR } from "../../solvers/simulation/observers/observation.js";
 import { perYear, Violations, yearWithout } from "./violations.js";
 
 const MISSED = 0;

@@ -1,6 +1,6 @@
 import type { PatternSpec } from "../../cluster/demands/patternSection.js";
-import { compensatedSum } from "../../kernel/estimators/sum.js";
-import { YEAR } from "../../readings/simulate/observers/observation.js";
+import { compensatedSum } from "../../kernel/statistics/sum.js";
+import { YEAR } from "../../solvers/simulation/observers/observation.js";
 
 const HOUR = 3600;
 export const DAY = 24 * HOUR;

@@ -1,12 +1,12 @@
 import { atATime, type RequestsSpec } from "../../cluster/demands/requestsSection.js";
 import type { LoadSpec } from "../../cluster/spec.js";
-import { exactly } from "../../kernel/estimators/estimates.js";
-import { shareOfTime } from "../../kernel/estimators/shares/shareOfTime.js";
-import { log, log1p } from "../../kernel/maths.js";
+import { log, log1p } from "../../kernel/math/maths.js";
+import { sojourn } from "../../kernel/math/queue.js";
 import type { Model } from "../../kernel/model.js";
-import { sojourn } from "../../kernel/queue.js";
-import type { Account } from "../../readings/simulate/observers/account.js";
-import { YEAR } from "../../readings/simulate/observers/observation.js";
+import { exactly } from "../../kernel/statistics/estimates.js";
+import { shareOfTime } from "../../kernel/statistics/shares/shareOfTime.js";
+import type { Account } from "../../solvers/simulation/observers/account.js";
+import { YEAR } from "../../solvers/simulation/observers/observation.js";
 import { latencyOf } from "../requests/latency.js";
 import type { DemandOver } from "./demandOver.js";
 

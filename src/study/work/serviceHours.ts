@@ -1,14 +1,14 @@
-import type { Estimate } from "../../answers/result.js";
 import { START_OF_WORKDAY } from "../../cluster/demands/priceProfile.js";
-import { complement, times } from "../../kernel/estimators/estimates.js";
-import type { Interval } from "../../kernel/estimators/interval.js";
-import { shareOfTime } from "../../kernel/estimators/shares/shareOfTime.js";
+import { lengthOf } from "../../input/units/dayHours.js";
 import { SERVICE_DOWN } from "../../kernel/model.js";
-import { lengthOf } from "../../notation/units/dayHours.js";
+import { complement, times } from "../../kernel/statistics/estimates.js";
+import type { Interval } from "../../kernel/statistics/interval.js";
+import { shareOfTime } from "../../kernel/statistics/shares/shareOfTime.js";
 import type { ServiceHours } from "../../objectives/availability.js";
-import type { Account, Sums } from "../../readings/simulate/observers/account.js";
-import { YEAR } from "../../readings/simulate/observers/observation.js";
+import type { Estimate } from "../../results/result.js";
 import type { Scenario } from "../../scenario/scenario.js";
+import type { Account, Sums } from "../../solvers/simulation/observers/account.js";
+import { YEAR } from "../../solvers/simulation/observers/observation.js";
 
 const DAY = 86_400;
 const WEEK = 7 * DAY;

@@ -1,11 +1,11 @@
-import { times } from "../../kernel/estimators/estimates.js";
-import type { Interval } from "../../kernel/estimators/interval.js";
-import { positiveTotalInterval } from "../../kernel/estimators/means/positiveTotal.js";
-import { clopperPearson } from "../../kernel/estimators/shares/clopperPearson.js";
-import { compensatedSum } from "../../kernel/estimators/sum.js";
-import { exp } from "../../kernel/maths.js";
-import type { Sums } from "../../readings/simulate/observers/account.js";
-import { YEAR } from "../../readings/simulate/observers/observation.js";
+import { exp } from "../../kernel/math/maths.js";
+import { times } from "../../kernel/statistics/estimates.js";
+import type { Interval } from "../../kernel/statistics/interval.js";
+import { positiveTotalInterval } from "../../kernel/statistics/means/positiveTotal.js";
+import { clopperPearson } from "../../kernel/statistics/shares/clopperPearson.js";
+import { compensatedSum } from "../../kernel/statistics/sum.js";
+import type { Sums } from "../../solvers/simulation/observers/account.js";
+import { YEAR } from "../../solvers/simulation/observers/observation.js";
 
 /** Counts what goes wrong in a replication, and the whole years of its long run in which something does. */
 export class Violations {

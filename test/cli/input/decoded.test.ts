@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import type { InputProblems } from "../../../src/api/inputProblems.js";
 import { decoded } from "../../../src/cli/files.js";
-import type { InputProblems } from "../../../src/library/inputProblems.js";
 
 const text = "title: Büro №1\narchitecture: single\n";
 const utf16 = (swap: boolean) => {

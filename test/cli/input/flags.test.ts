@@ -2,11 +2,11 @@ import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, test } from "vitest";
+import { InputProblems } from "../../../src/api/inputProblems.js";
 import { readText } from "../../../src/cli/files.js";
 import { overridesOf } from "../../../src/cli/flags/scenarioFlags.js";
 import { requireOnce } from "../../../src/cli/terminal/meant.js";
-import { InputProblems } from "../../../src/library/inputProblems.js";
-import { formatProblem } from "../../../src/notation/document/problem.js";
+import { formatProblem } from "../../../src/input/diagnostics/problem.js";
 import { readScenario } from "../../../src/scenario/readScenario.js";
 import { catalogue } from "../../scenario/catalogue.js";
 

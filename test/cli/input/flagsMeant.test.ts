@@ -3,7 +3,7 @@ import { overridesBy } from "../../../src/cli/flags/scenarioFlags.js";
 import { flagsMeant, withShortDashes } from "../../../src/cli/terminal/meant.js";
 import { notUnderstood } from "../../../src/cli/terminal/notUnderstood.js";
 import { check, simulate } from "../../../src/index.js";
-import { formatProblem } from "../../../src/notation/document/problem.js";
+import { formatProblem } from "../../../src/input/diagnostics/problem.js";
 import { problems } from "../../scenario/catalogue.js";
 
 const flags = ["arch", "downtime-cost", "json", "nodes", "repair-contract", "rto"];

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { simulate } from "../../../src/index.js";
-import { hashOf, sentIn } from "../../../src/page/link.js";
+import { hashOf, sentIn } from "../../../src/web/link.js";
 import { hasim } from "../hasim.js";
 
 /** One failure in ten million years: no number of events stops it. */

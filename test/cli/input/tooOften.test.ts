@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { mostEvents, TooManyEvents } from "../../../src/readings/simulate/tooManyEvents.js";
+import { mostEvents, TooManyEvents } from "../../../src/solvers/simulation/tooManyEvents.js";
 import { hasim } from "../hasim.js";
 
 const server = `

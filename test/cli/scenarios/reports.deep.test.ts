@@ -5,9 +5,9 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import type { Result } from "../../../src/answers/result.js";
-import { availability, duration, rate, sum } from "../../../src/notation/words/numbers.js";
-import { SECTIONS } from "../../../src/report/page/report.js";
+import { availability, duration, rate, sum } from "../../../src/input/format/numbers.js";
+import { SECTIONS } from "../../../src/report/html/report.js";
+import type { Result } from "../../../src/results/result.js";
 import { barriers, browser, isWithoutBrowser, opened } from "../../report/charts/browser.js";
 import { hasim } from "../hasim.js";
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { plan, simulate, solve } from "../../../src/index.js";
-import { YEAR } from "../../../src/notation/units/duration.js";
-import { planReport } from "../../../src/planner/planReport.js";
+import { YEAR } from "../../../src/input/units/duration.js";
 import type { PlanResult } from "../../../src/planner/planResult.js";
-import { briefPlan } from "../../../src/planner/planText.js";
-import { scenarioText } from "../../../src/planner/purchase/scenarioText.js";
+import { planReport } from "../../../src/report/plan/planReport.js";
+import { briefPlan } from "../../../src/report/plan/planText.js";
+import { scenarioText } from "../../../src/report/plan/scenarioText.js";
 import { listEnvironmentOutages, sumUnavailability } from "../../../src/study/forecast/environmentOutages.js";
 import { scenario } from "../../scenario/catalogue.js";
 import { expectRunToAgree, findAdvice } from "../advice.js";

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import type { Law } from "../../../src/kernel/law.js";
-import { deterministic } from "../../../src/kernel/laws/deterministic.js";
-import { exponential } from "../../../src/kernel/laws/exponential.js";
-import { immediate } from "../../../src/kernel/laws/immediate.js";
-import { YEAR } from "../../../src/notation/units/duration.js";
+import { YEAR } from "../../../src/input/units/duration.js";
+import { deterministic } from "../../../src/kernel/distributions/deterministic.js";
+import { exponential } from "../../../src/kernel/distributions/exponential.js";
+import { immediate } from "../../../src/kernel/distributions/immediate.js";
+import type { Law } from "../../../src/kernel/distributions/law.js";
 import { type Outage, priceAddedCredits, priceLongOutages } from "../../../src/planner/environment/outageCosts.js";
 
 const HOUR = 3600;

@@ -1,11 +1,11 @@
 import { describe, expect, it, test } from "vitest";
-import type { Result } from "../../../src/answers/result.js";
 import { costChart, downtimeChart } from "../../../src/report/charts/comparison.js";
-import { placed } from "../../../src/report/charts/looks/placed.js";
-import { chartSvg } from "../../../src/report/charts/looks/svg.js";
-import { textWidth } from "../../../src/report/charts/looks/textWidth.js";
-import { COLOURS } from "../../../src/report/charts/looks/theme.js";
 import { causesChart, outagesChart, yearsChart } from "../../../src/report/charts/run.js";
+import { placed } from "../../../src/report/charts/style/placed.js";
+import { chartSvg } from "../../../src/report/charts/style/svg.js";
+import { textWidth } from "../../../src/report/charts/style/textWidth.js";
+import { COLOURS } from "../../../src/report/charts/style/theme.js";
+import type { Result } from "../../../src/results/result.js";
 import { exact, missed, nothingSeen, simulated } from "../samples.js";
 
 const compared = (...results: Result[]) => downtimeChart({ results });

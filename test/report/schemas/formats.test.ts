@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { FORMATS, type FormatVersion, upgraded } from "../../../src/answers/formats.js";
 import { savedPlan } from "../../../src/planner/changes/savedPlan.js";
 import { readHistory } from "../../../src/report/drill/evidence.js";
+import { FORMATS, type FormatVersion, upgraded } from "../../../src/results/formats.js";
 
 const kept = (name: string) => readFileSync(new URL(`../../released/0.1.0/files/${name}`, import.meta.url), "utf8");
 

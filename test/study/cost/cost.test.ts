@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { Estimate } from "../../../src/answers/result.js";
-import { exp } from "../../../src/kernel/maths.js";
-import { candidatesFor } from "../../../src/planner/market/candidates.js";
-import { priceOf } from "../../../src/planner/measure/judge.js";
-import { newGauge } from "../../../src/planner/measure/measure.js";
+import { exp } from "../../../src/kernel/math/maths.js";
+import { candidatesFor } from "../../../src/planner/candidates/candidates.js";
+import { priceOf } from "../../../src/planner/evaluation/judge.js";
+import { newGauge } from "../../../src/planner/evaluation/measure.js";
 import { termsOf } from "../../../src/planner/plan.js";
 import { readQuestion } from "../../../src/planner/question.js";
+import type { Estimate } from "../../../src/results/result.js";
 import { dearerBy } from "../../../src/scenario/prices/growingCost.js";
 import { answer, designOf } from "../../../src/study/answer.js";
 import { infrastructureLines } from "../../../src/study/cost.js";

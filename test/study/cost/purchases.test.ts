@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { Result } from "../../../src/answers/result.js";
+import type { Result } from "../../../src/results/result.js";
 import { readScenario } from "../../../src/scenario/readScenario.js";
 import type { Question } from "../../../src/study/answer.js";
 import { answer, designOf } from "../../../src/study/answer.js";

@@ -1,15 +1,15 @@
 import { describe, expect, it } from "vitest";
-import type { Estimate } from "../../../src/answers/result.js";
-import { candidatesFor } from "../../../src/planner/market/candidates.js";
-import { priceOf } from "../../../src/planner/measure/judge.js";
-import { newGauge } from "../../../src/planner/measure/measure.js";
+import { candidatesFor } from "../../../src/planner/candidates/candidates.js";
+import { priceOf } from "../../../src/planner/evaluation/judge.js";
+import { newGauge } from "../../../src/planner/evaluation/measure.js";
 import { termsOf } from "../../../src/planner/plan.js";
 import { readQuestion } from "../../../src/planner/question.js";
+import type { Estimate } from "../../../src/results/result.js";
 import { answer, designOf } from "../../../src/study/answer.js";
 import { type Ask, DEFAULT_ASK } from "../../../src/study/method/ask.js";
 import { answerStack } from "../../../src/study/stack/stackAnswer.js";
 import { catalogue, problems, scenario } from "../../scenario/catalogue.js";
-import { stackIn } from "../../stack/ask.js";
+import { stackIn } from "../stack/ask.js";
 
 const MONTH = 8766 / 12;
 const LIFE = 996;

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { histogram } from "../../../src/figures/quantiles.js";
-import { PLATFORMS } from "../../../src/library/platforms.js";
+import { PLATFORMS } from "../../../src/api/platforms.js";
+import { histogram } from "../../../src/metrics/quantiles.js";
 import type { Platform } from "../../../src/platforms/registry.js";
 import { playDrill } from "../../../src/study/drill/drill.js";
 import { protocolOf } from "../../platforms/protocolOf.js";

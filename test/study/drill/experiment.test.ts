@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { ExperimentResult } from "../../../src/answers/drill.js";
+import type { ExperimentResult } from "../../../src/results/drill.js";
 import { designOf } from "../../../src/study/answer.js";
 import { playExperiment } from "../../../src/study/drill/experiment.js";
-import { criticalDistance, twoSampleDistance } from "../../detectors/kolmogorov.js";
+import { criticalDistance, twoSampleDistance } from "../../cluster/detectors/kolmogorov.js";
 import { scenario } from "../../scenario/catalogue.js";
 
 /** Plays the experiment of a scenario's text. */

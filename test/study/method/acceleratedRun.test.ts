@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { loadCatalogue } from "../../../src/library/catalogue.js";
-import { questionIn } from "../../../src/library/question.js";
+import { loadCatalogue } from "../../../src/api/catalogue.js";
+import { questionIn } from "../../../src/api/question.js";
 import { readScenario } from "../../../src/scenario/readScenario.js";
 import { observationOf } from "../../../src/study/answer.js";
 import { AcceleratedRun } from "../../../src/study/method/accelerated.js";

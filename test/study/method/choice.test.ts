@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { loadCatalogue } from "../../../src/library/catalogue.js";
+import { loadCatalogue } from "../../../src/api/catalogue.js";
 import { readScenario } from "../../../src/scenario/readScenario.js";
 import { answer, designOf, observationOf } from "../../../src/study/answer.js";
 import { compare } from "../../../src/study/compare/compare.js";

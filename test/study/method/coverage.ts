@@ -1,4 +1,4 @@
-import type { Estimate, Result } from "../../../src/answers/result.js";
+import type { Estimate, Result } from "../../../src/results/result.js";
 import { answer, designOf } from "../../../src/study/answer.js";
 import { type Ask, DEFAULT_ASK } from "../../../src/study/method/ask.js";
 import { scenario } from "../../scenario/catalogue.js";

@@ -1,6 +1,6 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
-import { clopperPearson } from "../../../src/kernel/estimators/shares/clopperPearson.js";
+import { clopperPearson } from "../../../src/kernel/statistics/shares/clopperPearson.js";
 import { coverage, MODELS, truthOf } from "./coverage.js";
 
 /*

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { loadCatalogue } from "../../../src/library/catalogue.js";
-import { questionFrom, stackFrom } from "../../../src/library/given.js";
+import { loadCatalogue } from "../../../src/api/catalogue.js";
+import { questionFrom, stackFrom } from "../../../src/api/given.js";
 import { answer } from "../../../src/study/answer.js";
 import { type Ask, DEFAULT_ASK } from "../../../src/study/method/ask.js";
 import { answerStack } from "../../../src/study/stack/stackAnswer.js";

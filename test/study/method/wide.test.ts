@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
+import { questionFrom } from "../../../src/api/given.js";
 import { check } from "../../../src/index.js";
-import { questionFrom } from "../../../src/library/given.js";
-import { enumerate, TooManyStates } from "../../../src/readings/enumerate/enumerate.js";
+import { enumerate, TooManyStates } from "../../../src/solvers/markov/stateSpace/enumerate.js";
 import { fewestStates, worthTrying } from "../../../src/study/method/wide.js";
-import { OF_ANY_KIND, randomCluster } from "../../readings/randomClusters.js";
+import { OF_ANY_KIND, randomCluster } from "../../solvers/randomClusters.js";
 
 const modelOf = (text: string) => questionFrom(text, {}).design.model;
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import type { Result } from "../../../src/answers/result.js";
 import { DISRUPTION_CLASSES } from "../../../src/cluster/disruption/disruptionClass.js";
+import type { Result } from "../../../src/results/result.js";
 import { answer, designOf } from "../../../src/study/answer.js";
 import { type Ask, DEFAULT_ASK } from "../../../src/study/method/ask.js";
 import { problems, scenario } from "../../scenario/catalogue.js";

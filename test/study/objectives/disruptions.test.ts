@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { DISRUPTION_CLASSES } from "../../../src/cluster/disruption/disruptionClass.js";
-import { exactFigures } from "../../../src/figures/exact.js";
-import { keptAfter } from "../../../src/figures/sample.js";
-import { simulatedFigures } from "../../../src/figures/simulated.js";
+import { exactFigures } from "../../../src/metrics/exact.js";
+import { keptAfter } from "../../../src/metrics/sample.js";
+import { simulatedFigures } from "../../../src/metrics/simulated.js";
 import { answer, designOf, observationOf } from "../../../src/study/answer.js";
 import { DEFAULT_ASK } from "../../../src/study/method/ask.js";
 import { replicate } from "../../../src/study/method/replications.js";

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import type { Result } from "../../../src/answers/result.js";
+import { questionIn } from "../../../src/api/question.js";
 import { plan } from "../../../src/index.js";
-import { questionIn } from "../../../src/library/question.js";
-import { PLAIN, read } from "../../../src/page/engine/draft.js";
-import { briefPlan } from "../../../src/planner/planText.js";
+import { briefPlan } from "../../../src/report/plan/planText.js";
+import type { Result } from "../../../src/results/result.js";
 import { answer } from "../../../src/study/answer.js";
 import { DEFAULT_ASK } from "../../../src/study/method/ask.js";
+import { PLAIN, read } from "../../../src/web/engine/draft.js";
 
 function run(yaml: string): Result {
   const { scenario, design } = questionIn(read(yaml));

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import type { Estimate, Result } from "../../../src/answers/result.js";
+import { questionIn, stackIn } from "../../../src/api/question.js";
 import { plan } from "../../../src/index.js";
-import { questionIn, stackIn } from "../../../src/library/question.js";
-import { read } from "../../../src/page/engine/draft.js";
+import type { Estimate, Result } from "../../../src/results/result.js";
 import { answer } from "../../../src/study/answer.js";
 import { type Ask, DEFAULT_ASK } from "../../../src/study/method/ask.js";
 import { answerStack } from "../../../src/study/stack/stackAnswer.js";
+import { read } from "../../../src/web/engine/draft.js";
 
 const ASK: Ask = { ...DEFAULT_ASK, method: "crude", replications: 40, mttfEvents: 1_000, level: 0.999 };
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import type { Estimate } from "../../../src/answers/result.js";
-import { exactly, UNKNOWN } from "../../../src/kernel/estimators/estimates.js";
+import { exactly, UNKNOWN } from "../../../src/kernel/statistics/estimates.js";
 import { rpoResult } from "../../../src/objectives/loss/rpoResult.js";
 import type { Answer } from "../../../src/objectives/objective.js";
 import { rto } from "../../../src/objectives/rto.js";
+import type { Estimate } from "../../../src/results/result.js";
 import type { Scenario } from "../../../src/scenario/scenario.js";
 import { scenario } from "../../scenario/catalogue.js";
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { Estimate, Result } from "../../../src/answers/result.js";
+import type { Estimate, Result } from "../../../src/results/result.js";
 import { designOf } from "../../../src/study/answer.js";
 import { playExperiment } from "../../../src/study/drill/experiment.js";
 import { traceOutage } from "../../../src/study/drill/trace.js";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { Result } from "../../../src/answers/result.js";
+import type { Result } from "../../../src/results/result.js";
 import type { Ask } from "../../../src/study/method/ask.js";
 import { answered } from "../../scenario/answered.js";
 import { problems } from "../../scenario/catalogue.js";

@@ -1,9 +1,9 @@
 import type { Argv } from "yargs";
-import { jsonText } from "../../../answers/json.js";
-import { loadCatalogue } from "../../../library/catalogue.js";
-import { InputProblems } from "../../../library/inputProblems.js";
+import { loadCatalogue } from "../../../api/catalogue.js";
+import { InputProblems } from "../../../api/inputProblems.js";
 import { capacity } from "../../../planner/capacity/capacity.js";
-import { capacityText } from "../../../planner/capacity/capacityText.js";
+import { capacityText } from "../../../report/plan/capacityText.js";
+import { jsonText } from "../../../results/json.js";
 import { readText } from "../../files.js";
 import { dateAfterOf, withFromFlag } from "../../flags/fromFlag.js";
 import { text, whole, yesNo } from "../../flags/given.js";

@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import type { Argv } from "yargs";
-import { inputProblem } from "../../../library/inputProblems.js";
+import { inputProblem } from "../../../api/inputProblems.js";
 import { fileToWrite } from "../../outputs/fileToWrite.js";
 import { writeWhole } from "../../outputs/write.js";
 import { Exit } from "../../terminal/exit.js";

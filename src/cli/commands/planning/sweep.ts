@@ -1,10 +1,10 @@
 import type { Argv } from "yargs";
-import { inJson } from "../../../answers/json.js";
-import { rowsOf, willDo } from "../../../answers/rows.js";
-import { type Place, sweepSchema } from "../../../answers/sweep.js";
-import { eachAwaited, InputProblems } from "../../../library/inputProblems.js";
+import { eachAwaited, InputProblems } from "../../../api/inputProblems.js";
 import { withSloText } from "../../../report/slo.js";
 import { sweepCsv, sweepText } from "../../../report/sweep.js";
+import { inJson } from "../../../results/json.js";
+import { rowsOf, willDo } from "../../../results/rows.js";
+import { type Place, sweepSchema } from "../../../results/sweep.js";
 import { type Asked, placesOf, sweep } from "../../../study/compare/sweep.js";
 import { askOf, withAskFlags } from "../../flags/askFlags.js";
 import { text, yesNo } from "../../flags/given.js";

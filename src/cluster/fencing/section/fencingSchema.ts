@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { block, count, share } from "../../../notation/document/fields.js";
-import { law } from "../../../notation/laws/lawNotation.js";
+import { law } from "../../../input/distributions/lawNotation.js";
+import { block, count, share } from "../../../input/document/fields.js";
 
 /** How a lost node is made sure to be off: `fencing:`. */
 export const fencing = block({

@@ -1,9 +1,9 @@
-import type { Law } from "../../../kernel/law.js";
-import { deterministic } from "../../../kernel/laws/deterministic.js";
-import { nearest } from "../../../notation/document/nearest.js";
-import { type Finding, quote } from "../../../notation/document/problem.js";
-import { lawOf } from "../../../notation/laws/law.js";
-import type { Defaults } from "../../../notation/presets/defaults.js";
+import { nearest } from "../../../input/diagnostics/nearest.js";
+import { type Finding, quote } from "../../../input/diagnostics/problem.js";
+import { lawOf } from "../../../input/distributions/law.js";
+import type { Defaults } from "../../../input/presets/defaults.js";
+import { deterministic } from "../../../kernel/distributions/deterministic.js";
+import type { Law } from "../../../kernel/distributions/law.js";
 import type { WrittenNetwork } from "../../network/section/networkSchema.js";
 import type { WrittenQuorum } from "../../quorum/section/quorumSchema.js";
 import { type Ground, section } from "../../section.js";

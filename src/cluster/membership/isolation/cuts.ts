@@ -1,4 +1,4 @@
-import type { Law } from "../../../kernel/law.js";
+import type { Law } from "../../../kernel/distributions/law.js";
 import { Mark } from "../../vocabulary.js";
 import { contactChanged, regroupNow } from "../groups.js";
 import type { Groups, GroupsBench } from "../groupsBench.js";

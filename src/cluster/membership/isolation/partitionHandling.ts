@@ -1,4 +1,4 @@
-import type { Law } from "../../../kernel/law.js";
+import type { Law } from "../../../kernel/distributions/law.js";
 import type { NetworkSpec } from "../../network/networkSpec.js";
 import type { QuorumSpec } from "../../quorum/quorumSpec.js";
 

@@ -1,4 +1,4 @@
-import type { Law } from "../../../kernel/law.js";
+import type { Law } from "../../../kernel/distributions/law.js";
 import type { NodeId, OriginId, SlotId } from "../../ids.js";
 import { become, hold, release } from "../../node/nodes.js";
 import { Mark, Role } from "../../vocabulary.js";

@@ -1,4 +1,4 @@
-import type { Finding, PathPart } from "../../../notation/document/problem.js";
+import type { Finding, PathPart } from "../../../input/diagnostics/problem.js";
 import type { WrittenNetwork } from "./networkSchema.js";
 
 interface Document {

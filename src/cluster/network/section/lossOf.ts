@@ -1,9 +1,9 @@
-import type { Law } from "../../../kernel/law.js";
-import { shifted } from "../../../kernel/laws/made/shifted.js";
-import { sumOf } from "../../../kernel/laws/made/sum.js";
-import { uniform } from "../../../kernel/laws/uniform.js";
-import { lawOf } from "../../../notation/laws/law.js";
-import type { LawNotation } from "../../../notation/laws/lawNotation.js";
+import { lawOf } from "../../../input/distributions/law.js";
+import type { LawNotation } from "../../../input/distributions/lawNotation.js";
+import { shifted } from "../../../kernel/distributions/composite/shifted.js";
+import { sumOf } from "../../../kernel/distributions/composite/sum.js";
+import type { Law } from "../../../kernel/distributions/law.js";
+import { uniform } from "../../../kernel/distributions/uniform.js";
 import { wholePower } from "../../detectors/falseSuspicion.js";
 import { burstsOf, type GilbertElliott } from "../../detectors/gilbertElliott.js";
 import { burstyCycle, independentCycle, type Watching } from "../../detectors/suspicionCycle.js";

@@ -1,5 +1,5 @@
-import { knownName } from "../../../notation/document/knownName.js";
-import { type Finding, type PathPart, quote } from "../../../notation/document/problem.js";
+import { knownName } from "../../../input/diagnostics/knownName.js";
+import { type Finding, type PathPart, quote } from "../../../input/diagnostics/problem.js";
 import type { WrittenNetwork } from "./networkSchema.js";
 
 interface Document {

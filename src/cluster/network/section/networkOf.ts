@@ -1,6 +1,6 @@
-import { lawOf, lifeOf } from "../../../notation/laws/law.js";
-import type { LawNotation } from "../../../notation/laws/lawNotation.js";
-import type { Defaults } from "../../../notation/presets/defaults.js";
+import { lawOf, lifeOf } from "../../../input/distributions/law.js";
+import type { LawNotation } from "../../../input/distributions/lawNotation.js";
+import type { Defaults } from "../../../input/presets/defaults.js";
 import type { Ground } from "../../section.js";
 import type { LinkSpec, NetworkSpec, PartitionSpec, WireSpec } from "../networkSpec.js";
 import { latencyOf, suspicionOf } from "./lossOf.js";

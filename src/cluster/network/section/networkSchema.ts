@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { block, count, duration, share } from "../../../notation/document/fields.js";
-import { name } from "../../../notation/document/name.js";
-import { law, life } from "../../../notation/laws/lawNotation.js";
+import { law, life } from "../../../input/distributions/lawNotation.js";
+import { block, count, duration, share } from "../../../input/document/fields.js";
+import { name } from "../../../input/document/name.js";
 import { PARTITIONS } from "../partitions.js";
 
 /** How something that carries messages, or a vote, fails. */

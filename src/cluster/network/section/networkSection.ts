@@ -1,4 +1,4 @@
-import type { Finding } from "../../../notation/document/problem.js";
+import type { Finding } from "../../../input/diagnostics/problem.js";
 import { type About, section, type Warning } from "../../section.js";
 import type { NetworkSpec, WireSpec } from "../networkSpec.js";
 import { lossFindings } from "./lossChecks.js";

@@ -1,5 +1,5 @@
-import { nearest } from "../../../notation/document/nearest.js";
-import { type Finding, type PathPart, quote } from "../../../notation/document/problem.js";
+import { nearest } from "../../../input/diagnostics/nearest.js";
+import { type Finding, type PathPart, quote } from "../../../input/diagnostics/problem.js";
 import { against, bridged, isDrawn, middleOf, onRing, type Sides } from "../partitions.js";
 import type { WrittenNetwork } from "./networkSchema.js";
 

@@ -4,7 +4,7 @@ import { majority } from "../majority.js";
  * Quorum of a Windows failover cluster: votes move with the membership. Its database holds who has a vote; it changes
  * only while there is quorum, so who has just been lost still counts against those who are left.
  * Source: Microsoft, "Understanding cluster and pool quorum" (dynamic quorum, dynamic witness), whose table of what each
- * size survives test/quorum/dynamicQuorum.test.ts reproduces.
+ * size survives test/cluster/quorum/dynamicQuorum.test.ts reproduces.
  */
 export interface DynamicQuorum {
   /** 1 = the node is a member of the cluster; 1 = it has a vote. */

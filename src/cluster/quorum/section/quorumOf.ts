@@ -1,6 +1,6 @@
-import { immediate } from "../../../kernel/laws/immediate.js";
-import { lawOf } from "../../../notation/laws/law.js";
-import type { Defaults } from "../../../notation/presets/defaults.js";
+import { lawOf } from "../../../input/distributions/law.js";
+import type { Defaults } from "../../../input/presets/defaults.js";
+import { immediate } from "../../../kernel/distributions/immediate.js";
 import { wireOf } from "../../network/section/networkOf.js";
 import type { WrittenNetwork } from "../../network/section/networkSchema.js";
 import type { Ground } from "../../section.js";

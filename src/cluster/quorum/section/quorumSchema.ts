@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { block, count } from "../../../notation/document/fields.js";
-import { name } from "../../../notation/document/name.js";
-import { law, life } from "../../../notation/laws/lawNotation.js";
+import { law, life } from "../../../input/distributions/lawNotation.js";
+import { block, count } from "../../../input/document/fields.js";
+import { name } from "../../../input/document/name.js";
 import { wire } from "../../network/section/networkSchema.js";
 
 const node = z.string().regex(/^node-[1-9]\d{0,5}$/, "a node is called node-1, node-2…");

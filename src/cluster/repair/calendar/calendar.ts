@@ -1,7 +1,7 @@
-import type { Law } from "../../../kernel/law.js";
-import { deterministic } from "../../../kernel/laws/deterministic.js";
-import { immediate } from "../../../kernel/laws/immediate.js";
-import { uniform } from "../../../kernel/laws/uniform.js";
+import { deterministic } from "../../../kernel/distributions/deterministic.js";
+import { immediate } from "../../../kernel/distributions/immediate.js";
+import type { Law } from "../../../kernel/distributions/law.js";
+import { uniform } from "../../../kernel/distributions/uniform.js";
 import type { Cluster } from "../../cluster.js";
 import type { ClusterPart } from "../../clusterPart.js";
 import { listWeeklySpans } from "../../demands/priceProfile.js";

@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { deterministic } from "../../../kernel/laws/deterministic.js";
-import { block, duration } from "../../../notation/document/fields.js";
-import type { Finding } from "../../../notation/document/problem.js";
+import type { Finding } from "../../../input/diagnostics/problem.js";
+import { block, duration } from "../../../input/document/fields.js";
+import { deterministic } from "../../../kernel/distributions/deterministic.js";
 import { isWeekly, type PricedDocument, type PriceProfile } from "../../demands/priceProfile.js";
 import { section } from "../../section.js";
 import { byCrews, type CrewWork, needlessFor } from "../crewWork.js";

@@ -1,8 +1,8 @@
 import { z } from "zod";
-import type { Law } from "../../../kernel/law.js";
-import { block } from "../../../notation/document/fields.js";
-import { lawOf } from "../../../notation/laws/law.js";
-import { lasting } from "../../../notation/laws/lawNotation.js";
+import { lawOf } from "../../../input/distributions/law.js";
+import { lasting } from "../../../input/distributions/lawNotation.js";
+import { block } from "../../../input/document/fields.js";
+import type { Law } from "../../../kernel/distributions/law.js";
 import { section } from "../../section.js";
 import { type CrewWork, needlessFor } from "../crewWork.js";
 

@@ -1,7 +1,7 @@
-import type { DrillResult } from "../../../answers/drill.js";
-import { formatDuration } from "../../../notation/units/duration.js";
+import { formatDuration } from "../../../input/units/duration.js";
+import type { DrillResult } from "../../../results/drill.js";
 import { type Chart, layer, titled, WIDTH } from "../chart.js";
-import { BLUE } from "../looks/theme.js";
+import { BLUE } from "../style/theme.js";
 
 const ROOM = WIDTH - 70;
 /** An objective further to the right than so many times the longest recovery would leave no room for them. */

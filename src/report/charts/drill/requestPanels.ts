@@ -1,6 +1,6 @@
-import type { RequestsSpan } from "../../../answers/drill.js";
+import type { RequestsSpan } from "../../../results/drill.js";
 import { layer } from "../chart.js";
-import { COLOURS } from "../looks/theme.js";
+import { COLOURS } from "../style/theme.js";
 import { ALARM, RIVALS, rivalry, timeOf, type Window } from "./window.js";
 
 const HEIGHT = 110;

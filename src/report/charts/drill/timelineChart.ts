@@ -1,10 +1,10 @@
-import type { ExperimentResult, Lane } from "../../../answers/drill.js";
-import type { LaneState } from "../../../cluster/story/lanes.js";
-import { formatDuration } from "../../../notation/units/duration.js";
+import type { LaneState } from "../../../cluster/trace/lanes.js";
+import { formatDuration } from "../../../input/units/duration.js";
+import type { ExperimentResult, Lane } from "../../../results/drill.js";
 import { type Chart, type Piece, pieces, roomFor, rows, SMALL, titled, WIDTH } from "../chart.js";
-import { shortened } from "../looks/textWidth.js";
-import { COLOURS } from "../looks/theme.js";
-import { timeUnitFor } from "../looks/time.js";
+import { shortened } from "../style/textWidth.js";
+import { COLOURS } from "../style/theme.js";
+import { timeUnitFor } from "../style/time.js";
 import { latencyPanel, requestsPanel } from "./requestPanels.js";
 import { ALARM, RIVALS, rivalry, rivalryTold, timeOf, type Window } from "./window.js";
 

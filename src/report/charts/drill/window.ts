@@ -1,7 +1,7 @@
-import { formatDuration } from "../../../notation/units/duration.js";
+import { formatDuration } from "../../../input/units/duration.js";
 import { LARGE, layer } from "../chart.js";
-import { textWidth } from "../looks/textWidth.js";
-import { COLOURS } from "../looks/theme.js";
+import { textWidth } from "../style/textWidth.js";
+import { COLOURS } from "../style/theme.js";
 
 /** What the panels of a drill share: the stretch of time that is drawn, in the unit of its axis. */
 export interface Window {

@@ -1,4 +1,4 @@
-import { exp, expm1, log1p } from "../../../kernel/maths.js";
+import { exp, expm1, log1p } from "../../../kernel/math/maths.js";
 
 /** How the work of a job is saved. Seconds. */
 export interface Checkpoints {

@@ -1,9 +1,9 @@
-import type { CheckpointCurve } from "../../../answers/result.js";
 import type { CheckpointsSpec } from "../../../cluster/training/checkpointsSection.js";
-import { exp, expm1, log1p } from "../../../kernel/maths.js";
+import { exp, expm1, log1p } from "../../../kernel/math/maths.js";
 import type { Model } from "../../../kernel/model.js";
 import type { Age } from "../../../objectives/loss/ages.js";
-import { interruptionRate } from "../../../readings/longRun/interruptionRate.js";
+import type { CheckpointCurve } from "../../../results/result.js";
+import { interruptionRate } from "../../../solvers/markov/steadyState/interruptionRate.js";
 import { type Checkpoints, savedPerRun } from "./checkpoints.js";
 import { bestOf, planOf } from "./savedWork.js";
 

@@ -1,13 +1,13 @@
 import type { CheckpointsSpec } from "../../../cluster/training/checkpointsSection.js";
-import { complement, exactly, times } from "../../../kernel/estimators/estimates.js";
-import type { Interval } from "../../../kernel/estimators/interval.js";
-import { positiveTotalInterval } from "../../../kernel/estimators/means/positiveTotal.js";
-import { ratioInterval } from "../../../kernel/estimators/means/ratio.js";
-import { shareOfTime } from "../../../kernel/estimators/shares/shareOfTime.js";
-import { compensatedSum } from "../../../kernel/estimators/sum.js";
 import { DOWN, type Model } from "../../../kernel/model.js";
-import { interruptionRate } from "../../../readings/longRun/interruptionRate.js";
-import type { Account, Sums } from "../../../readings/simulate/observers/account.js";
+import { complement, exactly, times } from "../../../kernel/statistics/estimates.js";
+import type { Interval } from "../../../kernel/statistics/interval.js";
+import { positiveTotalInterval } from "../../../kernel/statistics/means/positiveTotal.js";
+import { ratioInterval } from "../../../kernel/statistics/means/ratio.js";
+import { shareOfTime } from "../../../kernel/statistics/shares/shareOfTime.js";
+import { compensatedSum } from "../../../kernel/statistics/sum.js";
+import { interruptionRate } from "../../../solvers/markov/steadyState/interruptionRate.js";
+import type { Account, Sums } from "../../../solvers/simulation/observers/account.js";
 import { type Checkpoints, checkpointsIn, daly, optimum, savedPerRun, workIn, young } from "./checkpoints.js";
 
 /** Seconds: the job runs, stands still for checkpoints that count, does what an interruption undoes; and interruptions. */

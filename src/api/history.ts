@@ -1,0 +1,72 @@
+import type { HistoryOptions } from "../importers/outages/options.js";
+import { findFixedZone } from "../input/dates/timeZone.js";
+import { sourceOf } from "../input/source/source.js";
+import type { ServiceHours } from "../objectives/availability.js";
+import type { AgainstHistory, Fit } from "../results/fit.js";
+import type { Result } from "../results/result.js";
+import type { StackResult } from "../results/stack.js";
+import { addHistory } from "../study/history/against.js";
+import { fitOf } from "../study/history/fit.js";
+import { type Observed, observedIn } from "../study/history/observed.js";
+import type { Ask } from "../study/method/ask.js";
+import { simulate, stack } from "./answers.js";
+import type { Files } from "./files.js";
+import { type Given, ScenarioError, understood, wrongArgument } from "./given.js";
+
+const OPTIONS = [
+  "since",
+  "until",
+  "service",
+  "dates",
+  "columns",
+  "impact",
+  "planned",
+  "severities",
+  "skipIncomplete",
+  "hours",
+  "days",
+  "timezone",
+  "forecast",
+];
+
+/**
+ * Availability by month and the laws of life and repair, from a history of outages. With `forecast: "180d"`, also a prediction
+ * interval for the downtime of the next period.
+ * @param history its text, or the texts of several files by their names. @throws ScenarioError naming every problem.
+ */
+export function fit(history: string | Files, options: HistoryOptions = {}): Fit {
+  return fitOf(observe(history, options));
+}
+
+/**
+ * Simulates a scenario and compares it with a history of outages, as `hasim run --history` does. The comparison is the result's `history`.
+ * @example compareWithHistory({ architecture: "active-passive" }, csv).history.updatedEnvironment?.scenario
+ * @throws ScenarioError naming every problem.
+ */
+export function compareWithHistory(
+  scenario: Given,
+  history: string | Files,
+  options: Omit<HistoryOptions, "forecast"> = {},
+  ask: Partial<Ask> = {},
+): (Result | StackResult) & { readonly history: AgainstHistory } {
+  // Problems in the history are reported before the simulation runs.
+  observe(history, options);
+  const read = understood(scenario, {}).scenario;
+  const result = read.stack ? stack(scenario, {}, ask) : simulate(scenario, {}, ask);
+  return addHistory(result, read, options, (chosen, hours) => observe(history, chosen, hours));
+}
+
+function observe(history: string | Files, options: HistoryOptions, serviceHours?: ServiceHours): Observed {
+  const files = Object.entries(typeof history === "string" ? { history } : (history ?? {}));
+  if (files.length === 0 || files.some(([, text]) => typeof text !== "string"))
+    throw wrongArgument("history", 'give its text, or that of each file by its name (such as { "outages.csv": text })');
+  if (options === null || Object.keys(options).some((key) => !OPTIONS.includes(key)))
+    throw wrongArgument("options", `can be ${OPTIONS.join(", ")}`);
+  const observed = observedIn(
+    files.map(([file, text]) => sourceOf(file, text)),
+    options,
+    { findTimeZone: findFixedZone, serviceHours },
+  );
+  if ("problems" in observed) throw new ScenarioError(observed.problems);
+  return observed;
+}

@@ -1,0 +1,215 @@
+import { ARCHITECTURES } from "../../architectures/registry.js";
+import type { PathPart } from "../../input/diagnostics/problem.js";
+
+/** What is known when a question comes up: answers by the path of their field, `needs.downtimeCost`. */
+type Answers = ReadonlyMap<string, string>;
+
+/** One of several answers. */
+export interface Option {
+  readonly value: string;
+  readonly label: string;
+}
+
+/** A question about one field of the scenario. */
+export interface Step {
+  readonly path: readonly PathPart[];
+  readonly question: string;
+  /** What stands beside the field in the file. */
+  readonly comment: string;
+  /** Choices, or a text that would do. */
+  readonly answer: readonly Option[] | string;
+  /** Only asked when this holds. */
+  readonly when?: (answers: Answers) => boolean;
+  /** No way round it. */
+  readonly needed?: true;
+}
+
+/** What can be asked, and the command that answers it. */
+export const AIMS = [
+  { value: "plan", label: "What should I build?" },
+  { value: "run", label: "How available is the design I have in mind?" },
+] as const satisfies readonly Option[];
+
+export type Aim = (typeof AIMS)[number]["value"];
+
+const service = (field: string): readonly PathPart[] => ["needs", "services", 0, field];
+
+/** Asked of a plan and of a design alike, which keep them in different places. */
+const RTO = {
+  question: "When something fails, how soon must it be back?",
+  comment: "longest time to recover (RTO)",
+  answer: "15min",
+};
+const AVAILABILITY = {
+  question: "How much of the time must it be up?",
+  comment: "share of time up, planned work included",
+  answer: "99.9%",
+};
+const DOWNTIME_COST = { question: "What does an outage cost?", comment: "per time of it", answer: "$500/h" };
+
+const ENVIRONMENT: Step = {
+  path: ["environment"],
+  question: "Where does it run?",
+  comment: "where it runs: adds site, network and release outages",
+  answer: [
+    { value: "datacenter", label: "in a datacenter, with redundant power and cooling" },
+    { value: "cloud", label: "in a public cloud" },
+    { value: "server-room", label: "in a server room of an office or a campus" },
+    { value: "none", label: "leave that out: count only failures of the cluster" },
+  ],
+};
+
+const KIND = "needs.services.0.kind";
+const MOST_SITES = "needs.sites.max";
+
+/** Where it may stand, and on what: only what matters after the answers before. */
+const CONSTRAINTS: readonly Step[] = [
+  {
+    path: ["needs", "sites", "max"],
+    question: "In how many sites could it stand?",
+    comment: "most sites with servers: regions, zones or buildings",
+    answer: "2",
+    when: (answers) => answers.get(KIND) !== "batch",
+  },
+  {
+    path: ["needs", "sites", "distances", 0],
+    question: "How far apart are they?",
+    comment: "a write that waits for a copy there takes 14 µs a kilometre",
+    answer: "400km",
+    when: (answers) => answers.get(MOST_SITES) === "2" && answers.get(KIND) !== "stateless",
+  },
+  {
+    path: ["needs", "sites", "third"],
+    question: "Is there a third place, from which both can be seen?",
+    comment: "a vote there tells a lost site from a cut line",
+    answer: [
+      { value: "true", label: "yes, a small machine can stand there" },
+      { value: "false", label: "no" },
+    ],
+    when: (answers) => answers.get(MOST_SITES) === "2" && answers.get(KIND) !== "stateless",
+  },
+  {
+    path: ["needs", "constraints", "automaticSiteFailover"],
+    question: "May it fail over to another site by itself?",
+    comment: "false: a person declares that a site is lost",
+    answer: [
+      { value: "true", label: "yes" },
+      { value: "false", label: "no, a person has to declare that a site is lost" },
+    ],
+    when: (answers) => Number(answers.get(MOST_SITES)) > 1 && answers.get("needs.sites.third") !== "false",
+  },
+  {
+    path: ["needs", "constraints", "cloud"],
+    question: "May servers be rented by the hour?",
+    comment: "false: nothing that takes a cloud",
+    answer: [
+      { value: "true", label: "yes" },
+      { value: "false", label: "no, there is no cloud" },
+    ],
+    when: (answers) => Number(answers.get(MOST_SITES)) > 1,
+  },
+  {
+    path: ["needs", "constraints", "platforms", 0],
+    question: "Which cluster software does it have to run on?",
+    comment: "fails over with its timeouts; hasim models platforms has them",
+    answer: "patroni",
+    when: (answers) => answers.has("needs.objectives.rto") && answers.get(KIND) !== "batch",
+  },
+];
+
+const PLAN: readonly Step[] = [
+  {
+    path: service("kind"),
+    question: "What kind of service is it?",
+    comment: "stateless, stateful, batch or training",
+    answer: [
+      { value: "stateful", label: "it keeps data of its own, as a database does" },
+      { value: "stateless", label: "it keeps none: any server can take over at once" },
+      { value: "batch", label: "it computes something now and then, as a report at night" },
+    ],
+  },
+  ENVIRONMENT,
+  {
+    path: service("count"),
+    question: "How many such services are there?",
+    comment: "so many alike; several can share a spare",
+    answer: "1",
+  },
+  {
+    path: service("demand"),
+    question: "How much is asked of one at its busiest?",
+    comment: "requests or work at the busiest time",
+    answer: "4000/s",
+  },
+  {
+    path: service("capacityPerNode"),
+    question: "How much of that does one server carry?",
+    comment: "what one server carries",
+    answer: "1500/s",
+    when: (answers) => answers.has("needs.services.0.demand"),
+    needed: true,
+  },
+  {
+    path: ["needs", "objectives", "rto"],
+    ...RTO,
+  },
+  {
+    path: ["needs", "objectives", "rpo"],
+    question: "How much of the latest data may be lost then?",
+    comment: "oldest state to recover to (RPO)",
+    answer: "1h",
+    when: (answers) => answers.get("needs.services.0.kind") !== "stateless",
+  },
+  {
+    path: ["needs", "objectives", "availability"],
+    ...AVAILABILITY,
+  },
+  {
+    path: ["needs", "downtimeCost"],
+    ...DOWNTIME_COST,
+  },
+  {
+    path: ["needs", "budget"],
+    question: "What may the infrastructure cost at most?",
+    comment: "servers, repair contract and what else is paid whether anything fails or not",
+    answer: "$50k/y",
+  },
+  ...CONSTRAINTS,
+];
+
+const RUN: readonly Step[] = [
+  {
+    path: ["architecture"],
+    question: "Which design is it?",
+    comment: ARCHITECTURES.map(({ name }) => name).join(", "),
+    answer: ARCHITECTURES.map(({ name, summary }) => ({ value: name, label: `${name}: ${summary}` })),
+  },
+  {
+    path: ["nodes"],
+    question: "How many servers are there, spares included?",
+    comment: "spares included",
+    answer: "3",
+  },
+  ENVIRONMENT,
+  {
+    path: ["objectives", "rto"],
+    ...RTO,
+  },
+  {
+    path: ["objectives", "covers"],
+    question: "Which outages must end within that time?",
+    comment: "cluster: the RTO covers failures of the cluster; all: those of the environment too",
+    answer: [
+      { value: "cluster", label: "failures of the cluster itself" },
+      { value: "all", label: "all of them, bad releases and the loss of a site included" },
+    ],
+    when: (answers) => answers.has("objectives.rto") && answers.get("environment") !== "none",
+  },
+  {
+    path: ["objectives", "availability"],
+    ...AVAILABILITY,
+  },
+  { path: ["downtimeCost"], ...DOWNTIME_COST },
+];
+
+export const STEPS: Readonly<Record<Aim, readonly Step[]>> = { plan: PLAN, run: RUN };

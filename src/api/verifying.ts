@@ -1,0 +1,55 @@
+import type { Problem } from "../input/diagnostics/problem.js";
+import { task } from "../kernel/tasks/task.js";
+import { plan } from "../planner/plan.js";
+import type { Check } from "../results/verify.js";
+import { readScenario } from "../scenario/readScenario.js";
+import type { Ask } from "../study/method/ask.js";
+import { checkExpectations } from "../study/verify/verify.js";
+import { verifyDrill, verifyExperiment, verifyScenario, verifyStack } from "../study/verify/verifyScenario.js";
+import { loadCatalogue } from "./catalogue.js";
+import { InputProblems, inputProblem, problemsIn } from "./inputProblems.js";
+import { questionIn, stackIn } from "./question.js";
+import { understood } from "./varied.js";
+
+/** The text of a scenario, and how it is verified. */
+interface Verifying {
+  readonly text: string;
+  readonly fileName: string;
+  /** Undefined: its own. */
+  readonly seeds: readonly string[] | undefined;
+  readonly ask: Ask;
+}
+
+/** What a scenario expects, held against the drill, the plan, the experiment or the figures it asks for; or what is wrong with it. */
+export const verifying = task("verify", (about: Verifying): Check[] | { readonly problems: readonly Problem[] } => {
+  try {
+    return checksOf(about);
+  } catch (error) {
+    return { problems: problemsIn(error) };
+  }
+});
+
+function checksOf({ text, fileName, seeds, ask }: Verifying): Check[] {
+  const catalogue = loadCatalogue();
+  const read = understood(readScenario(text, fileName, catalogue));
+  const asked = read.scenario;
+  const { drill, needs, expect, seed } = asked;
+  if (expect.length === 0 && !needs)
+    throw inputProblem(fileName, "has nothing to verify", "add expect: with figures and their values");
+  if (drill) return verifyDrill(asked, drill, seeds ?? [seed]);
+  if (needs) {
+    const planned = plan({ text, fileName, catalogue, overrides: {} });
+    if ("problems" in planned) throw new InputProblems(planned.problems);
+    return checkExpectations(expect, planned, null);
+  }
+  const stack = stackIn(read);
+  if (stack) return verifyStack(stack, seeds ?? [seed], ask);
+  const { scenario, design } = questionIn(read);
+  if (scenario.experiment) return verifyExperiment(scenario, design, scenario.experiment, seeds ?? [scenario.seed]);
+  return verifyScenario(scenario, design, seeds ?? [scenario.seed], ask);
+}
+
+/** How a scenario is simulated to be verified: to 2 %, within so many activities. */
+export function verifyingAsk(ask: Ask, maxEvents: number): Ask {
+  return { ...ask, precision: 0.02, maxEvents, mttfEvents: 3 * maxEvents };
+}

@@ -1,0 +1,93 @@
+import { InputProblems, inputProblem, problemsIn } from "../../api/inputProblems.js";
+import { printable } from "../../input/diagnostics/printable.js";
+import { type Problem, quote } from "../../input/diagnostics/problem.js";
+import { canonical, type Part, partIn } from "./part.js";
+import { filesOf, NONE, type PartFile } from "./partFiles.js";
+
+type Read = Part & { readonly file: string };
+
+const problem = (file: string, message: string): Problem => ({ file, path: "", message });
+
+/** All parts of one answer, in order; a doubled one is named, and counts once. @throws InputProblems naming each that is damaged, foreign or missing. */
+export function partsIn(words: readonly string[]): { parts: Part[]; files: string[] } {
+  const problems: Problem[] = [];
+  const noting = <Found>(find: () => Found[]): Found[] => {
+    try {
+      return find();
+    } catch (error) {
+      problems.push(...problemsIn(error));
+      return [];
+    }
+  };
+  const read = words.flatMap((word) => noting(() => filesOf(word))).flatMap((one) => noting(() => readIn(one)));
+  const [ours = [], ...others] = byQuestion(read);
+  const [first] = ours;
+  if (!first) throw new InputProblems(problems.length > 0 ? problems : words.map((word) => problem(word, NONE)));
+  for (const one of others.flat())
+    problems.push(
+      problem(one.file, `is foreign: it differs from ${first.file} in ${differences(one, first)}; leave it out`),
+    );
+  const byShard = new Map<number, Read>();
+  for (const one of ours) {
+    const twin = byShard.get(one.shard);
+    if (twin)
+      process.stderr.write(
+        printable(`${one.file}: is doubled: ${twin.file} is shard ${one.shard}/${one.shards} too; it counts once\n`),
+      );
+    else byShard.set(one.shard, one);
+  }
+  const shards = Array.from({ length: first.shards }, (_, i) => i + 1);
+  const missing = shards.filter((shard) => !byShard.has(shard)).map((shard) => `${shard}/${first.shards}`);
+  if (missing.length > 0) problems.push(problem("merge", missingText(missing)));
+  if (problems.length > 0) throw new InputProblems(problems);
+  return { parts: shards.map((shard) => byShard.get(shard)!), files: read.map(({ file }) => file) };
+}
+
+function readIn({ file, isInFolder }: PartFile): Read[] {
+  const part = partIn(file);
+  if (part) return [{ ...part, file }];
+  if (isInFolder) return [];
+  throw inputProblem(file, "is empty or no part: those are written by --shard; leave it out");
+}
+
+const TEXT = "the text of the scenario";
+
+/** What parts of one answer agree in. Git gives a scenario other line ends on Windows. */
+const traitsOf = ({ shards, question: { command, flags, scenario } }: Part): Record<string, unknown> => ({
+  "the command": command,
+  "the number of shards": shards,
+  "the name of the scenario": scenario?.name,
+  [TEXT]: scenario?.text.replaceAll("\r\n", "\n"),
+  ...Object.fromEntries(Object.entries(flags).map(([flag, value]) => [`--${flag}`, value])),
+});
+
+/** The parts of each question; of that with the most first. */
+function byQuestion(parts: readonly Read[]): Read[][] {
+  const groups = new Map<string, Read[]>();
+  for (const part of parts) {
+    const key = canonical(traitsOf(part));
+    groups
+      .set(key, groups.get(key) ?? [])
+      .get(key)!
+      .push(part);
+  }
+  return [...groups.values()].sort((a, b) => b.length - a.length);
+}
+
+function differences(one: Part, other: Part): string {
+  const [a, b] = [traitsOf(one), traitsOf(other)];
+  const shown = (value: unknown) => (value === undefined ? "none" : quote([value].flat().join(" ")));
+  return (one.question.command === other.question.command ? Object.keys({ ...a, ...b }) : ["the command"])
+    .filter((what) => canonical(a[what]) !== canonical(b[what]))
+    .map((what) => (what === TEXT ? what : `${what} (${shown(a[what])} against ${shown(b[what])})`))
+    .join(", ");
+}
+
+const NAMED = 50;
+
+function missingText(missing: readonly string[]): string {
+  const more = missing.length > NAMED ? ` and ${missing.length - NAMED} more` : "";
+  return missing.length === 1
+    ? `shard ${missing[0]} is missing; run it with --shard ${missing[0]}`
+    : `shards ${missing.slice(0, NAMED).join(", ")}${more} are missing; run each with its --shard`;
+}

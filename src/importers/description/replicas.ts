@@ -1,0 +1,97 @@
+import { majority } from "../../cluster/quorum/majority.js";
+import type { Place } from "../../input/source/source.js";
+import { assumed, type Change, type Domain, type Fields, type Finding, type Service, type Value } from "./service.js";
+
+/** Things by what they have in common, in the order in which they come. */
+export function groupsOf<T>(all: readonly T[], keyOf: (one: T) => unknown): [T, ...T[]][] {
+  const groups = new Map<unknown, [T, ...T[]]>();
+  for (const one of all) {
+    const key = keyOf(one);
+    if (groups.has(key)) groups.get(key)!.push(one);
+    else groups.set(key, [one]);
+  }
+  return [...groups.values()];
+}
+
+/** "a, b, c, d and 3 more". */
+export function someOf(all: readonly string[]): string {
+  const names = [...new Set(all)];
+  return names.length > 5 ? `${names.slice(0, 4).join(", ")} and ${names.length - 4} more` : names.join(", ");
+}
+
+/** What stands where a name should, as far as it is one: a line that has run into it may hold anything. */
+export const nameOf = (text = ""): string | undefined => /^(?!__)[\p{L}\d_.$‹›{}-]{1,120}/u.exec(text)?.[0];
+
+/** Zones that a file does not name. */
+export const SOME_ZONES = ["zone a", "zone b", "zone c"];
+
+/** The zone of each of so many nodes that are dealt out in turn. */
+export const dealtOut = (nodes: number, zones: readonly string[]): string[] =>
+  Array.from({ length: zones.length > 0 ? Math.min(nodes, MOST_REPLICAS) : 0 }, (_, i) => zones[i % zones.length]!);
+
+/** More are refused by a scenario. */
+const MOST_REPLICAS = 10_000;
+
+/** @param zones that of each node. */
+export const inZones = (zones: readonly string[]): Domain[] =>
+  groupsOf(zones, String).map((same) => ({ name: same[0], kind: "zone", nodes: same.length }));
+
+/** Of machines that a provider replaces. */
+export const RENTED: Fields = {
+  prices: { value: "cloud", why: "the machines are rented" },
+  repairContract: { value: "cloud-replace", why: "the provider has another machine" },
+};
+
+/** How many replicas must serve, which no file says. */
+export const neededOf = (replicas: number, votes = false): Value<number> => {
+  if (replicas === 1) return { value: 1, why: "" };
+  return votes
+    ? assumed(majority(replicas), "members of software that votes, known by its image, need a majority")
+    : assumed(Math.ceil(replicas / 2), "half of the replicas of a service can carry its load");
+};
+
+export const singleReplica = (at: Place, text: string, change: string, mended: Change): Finding => ({
+  code: "single-replica",
+  severity: "warning",
+  at,
+  text,
+  change,
+  effect: { of: "downtime", mended },
+});
+
+/** That several nodes have one zone. */
+export function oneZone(at: Place, of: string, domains: readonly Domain[], change: string): Finding | false {
+  const [zone, other] = domains;
+  if (!zone || other || zone.nodes < 2) return false;
+  return {
+    code: "one-zone",
+    severity: "warning",
+    at,
+    text: `all nodes of ${of} are in ${zone.name}, and are lost with it together`,
+    change,
+    effect: { of: "downtime", mended: { domains: inZones(dealtOut(zone.nodes, SOME_ZONES)) } },
+  };
+}
+
+/** Findings with these codes and the same severity and change are told of the first service that has them, with the names of the others. */
+export function toldOnce(services: readonly Service[], codes: readonly string[]): Service[] {
+  const all = services.flatMap(({ name, findings = [] }) => findings.map((finding) => ({ name, finding })));
+  const groups = groupsOf(all, ({ finding }) =>
+    codes.includes(finding.code) ? finding.code + finding.severity + finding.change : finding,
+  );
+  const told = new Map(
+    groups.map(([{ finding }, ...others]) => {
+      const likewise = others.length > 0 ? `; likewise ${someOf(others.map(({ name }) => name))}` : "";
+      return [finding, { ...finding, text: finding.text + likewise }];
+    }),
+  );
+  return services.map((one) => ({
+    ...one,
+    findings: one.findings?.flatMap((finding) => told.get(finding) ?? []),
+    toldOfOthers: one.findings?.filter((finding) => !told.has(finding)),
+  }));
+}
+
+/** Of services that a scheduler places on the same nodes. */
+export const SHARED_NODES =
+  "that services share nodes: each is given its own, so that downtime and costs of all together are too high";

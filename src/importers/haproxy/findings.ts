@@ -1,0 +1,89 @@
+import { said } from "../../input/format/said.js";
+import { formatDuration, writtenDuration } from "../../input/units/duration.js";
+import { firstFew } from "../description/lists.js";
+import type { Finding } from "../description/service.js";
+import { CLIENTS } from "./check.js";
+import { type Pool, triesAnother } from "./pool.js";
+
+/** Whoever writes `inter 60` or less has hardly milliseconds in mind. */
+const MEANT_AS_SECONDS = 0.06;
+
+export function findingsOf(pool: Pool): Finding[] {
+  const { proxy, servers, check, software, findsPrimary, isBalanced } = pool;
+  if (servers.length < 2) return [];
+  const [{ at }, name] = [proxy, proxy.text];
+  const hasOnePrimary = software === "Patroni" || software === "Redis Sentinel";
+  const asksRole = /httpchk|external-check|role:|send-binary/.test(check?.question ?? "");
+  const isForReading = /read|replica|slave|standby|(^|[_-])ro($|[_-])/i.test(name);
+  const isHasty = check && check.settings.inter.value <= MEANT_AS_SECONDS;
+  return said<Finding>(
+    unchecked(pool),
+    check &&
+      findsPrimary &&
+      !check.cutsSessions && {
+        code: "sessions-not-cut",
+        severity: "warning",
+        at,
+        text: `sessions of ${name} stay with a primary that is lost until they time out`,
+        change: "default-server on-marked-down shutdown-sessions",
+        effect: {
+          of: "failover",
+          mended: {
+            fields: {
+              [`${CLIENTS}.silenceFrom`]: writtenDuration(check.down[0]),
+              [`${CLIENTS}.silenceTo`]: writtenDuration(check.down[1]),
+            },
+          },
+        },
+      },
+    hasOnePrimary &&
+      isBalanced &&
+      !asksRole &&
+      !isForReading && {
+        code: "no-role-check",
+        severity: "warning",
+        at,
+        text: `nothing asks which server of ${name} is the primary: if the others are replicas, they get writes too`,
+        change:
+          software === "Patroni"
+            ? "with Patroni: option httpchk GET /primary, and check port 8008"
+            : "send info replication, and tcp-check expect string role:master",
+      },
+    check?.settings.asks.value === "connection" &&
+      proxy.get("mode")?.text === "http" && {
+        code: "check-only-connects",
+        severity: "note",
+        at,
+        text: `the check of ${name} only connects: a server that hangs or answers with errors stays in`,
+        change: "option httpchk, with a path that tells the server's health",
+      },
+    isHasty && {
+      code: "check-too-hasty",
+      severity: "warning",
+      at: check.settings.inter.at ?? at,
+      text: `inter is ${formatDuration(check.settings.inter.value)}, and a check may take no longer to connect: sound servers are taken out`,
+      change: "a bare number is milliseconds: write the unit, as in inter 2s",
+    },
+  );
+}
+
+/** The last resort needs no check. */
+function unchecked(pool: Pool): Finding | undefined {
+  const last = pool.servers.findLast(({ isBackup }) => isBackup);
+  const blind = pool.servers.filter((server) => !server.isChecked && server !== last);
+  const isRetried = triesAnother(pool);
+  const so = isRetried
+    ? "a dead one is still tried first, and one that hangs keeps its requests"
+    : "a dead one keeps getting requests";
+  const mended = { fields: { coverage: undefined, service: undefined, "platform.name": "haproxy" } };
+  return (
+    blind[0] && {
+      code: "no-health-check",
+      severity: isRetried ? "warning" : "error",
+      at: blind[0].options.at,
+      text: `servers of ${pool.proxy.text} have no check (${firstFew([...new Set(blind.map(({ name }) => name))])}): ${so}`,
+      change: "add check to each server line",
+      effect: pool.check || isRetried ? undefined : { of: "downtime", mended },
+    }
+  );
+}

@@ -1,0 +1,48 @@
+import { parseDuration } from "../../input/units/duration.js";
+import { DAY, HOUR } from "../../input/units/period.js";
+
+const UNITS: readonly (readonly [RegExp, number])[] = [
+  [/\b(ms|millis\w*)\b/, 0.001],
+  [/\b(h|hh|hrs?|hours?|std|stunden|horas|heures)\b/, HOUR],
+  [/\b(m|mm|mins?|minut\w+)\b/, 60],
+  [/\b(s|secs?|se[ckg][ou]nd\w*)\b/, 1],
+  [/\bdays\b/, DAY],
+];
+
+/** The seconds of the unit that the words of a header name: "duration in mins". */
+export const unitIn = (words: string): number | undefined => UNITS.find(([name]) => name.test(words))?.[1];
+
+export const isBareNumber = (text: string): boolean => /^\d[\d.,]*(e[+-]?\d+)?$/i.test(text);
+
+/** Seconds of `15 hrs, 38 mins`, `~2h`, `1 day, 2:03:04`, `1:30` or a number of `unit`; undefined where it is no length. */
+export function lengthOf(written: string, unit?: number): number | undefined {
+  const text = written
+    .toLowerCase()
+    .replace(/^([~≈<>]|about|approx\w*\.?|around|ca\.?)|\([^()]*\)|\+|,(?= )|\band\b/g, "")
+    .replace(/\b(std|stunden?|horas?|heures?)\b\.?/, "h")
+    .replace(/\bminut\w+|\bmins?\./, "min")
+    .replace(/\s+/g, " ")
+    .trim();
+  const [, days = 0, first, second, third] =
+    /^(?:(\d+)(?: ?d[a-z]* ?|\.))?(\d+):([0-5]\d)(?::(\d\d(?:\.\d+)?))?(?: ?h)?$/.exec(text) ?? [];
+  if (first !== undefined) {
+    const largest = third === undefined && unit === 60 ? 60 : HOUR;
+    return Number(days) * DAY + Number(first) * largest + (Number(second) * largest) / 60 + Number(third ?? 0);
+  }
+  if (isBareNumber(text) && unit !== undefined) {
+    const number = Number(
+      /^[1-9]\d{0,2}(,\d{3})+(\.|$)/.test(text) ? text.replaceAll(",", "") : text.replace(",", "."),
+    );
+    return Number.isFinite(number) ? number * unit : undefined;
+  }
+  const read = parseDuration(text);
+  return "value" in read ? read.value : undefined;
+}
+
+/** Of `14:05-14:50` or `3 May 2024 14:05 to 14:50` both ends; any other cell as it is. What follows seconds with a dash is a zone. */
+export function endsOf(cell: string): [string, string?] {
+  const [, from, to] =
+    /^(.{0,60}\d:\d\d.{0,8}?)(?: (?:-|to|bis) | ?[–—→] ?|(?<![:T]\d\d:\d\d|\.\d+| )-)(.{0,30}\d:\d\d.*)$/.exec(cell) ??
+    [];
+  return from === undefined || to === undefined ? [cell] : [from, to];
+}

@@ -1,0 +1,116 @@
+import {
+  anyMoment,
+  DATE_ORDERS,
+  type DateOrder,
+  isUnixTime,
+  ordersOf,
+  parseMoment,
+  secondsOf,
+} from "../../input/dates/moment.js";
+import { type TimeZone, toUtc } from "../../input/dates/timeZone.js";
+import { type Problem, quote } from "../../input/diagnostics/problem.js";
+import { DAY } from "../../input/units/period.js";
+import { IMPACTS, type Impact } from "./history.js";
+import { normalizeLabel } from "./labels.js";
+import { parseThreshold } from "./severity.js";
+
+/** What a history cannot say itself, and what of it counts; each is a flag of `hasim fit`. */
+export interface HistoryOptions {
+  /** The first and the last day on which it was kept: "2024-01-01". */
+  readonly since?: string;
+  readonly until?: string;
+  /** Only this one of its services. */
+  readonly service?: string;
+  /** How 01/02/2024 is meant. */
+  readonly dates?: DateOrder;
+  /** Which column is what, by name or number: "start=Seen,minutes=3". */
+  readonly columns?: string;
+  /** The least that counts; "minor" unless told. */
+  readonly impact?: Impact;
+  /** Planned work counts as an outage. */
+  readonly planned?: boolean;
+  /** Maps the file's own severity labels to impact levels: "red=critical,amber=minor". */
+  readonly severities?: string;
+  /** Reads a file although most of its rows lack a date or an end; those rows are skipped. */
+  readonly skipIncomplete?: boolean;
+  /** Counts only these hours of the day: "08:00-20:00". */
+  readonly hours?: string;
+  /** Counts only these days of the week: "Mon-Fri", or a number of days from Monday. */
+  readonly days?: string | number;
+  /** Time zone of service hours, months, `since`, `until` and times without a zone: "+01:00", or on the command line "Europe/Berlin". Default: UTC. */
+  readonly timezone?: string;
+  /** Forecasts the downtime of a period this long after the history, with a 95% prediction interval: "180d". */
+  readonly forecast?: string;
+}
+
+export const ROLES = [
+  "start",
+  "end",
+  "length",
+  "seconds",
+  "minutes",
+  "hours",
+  "service",
+  "cause",
+  "impact",
+  "state",
+  "planned",
+];
+
+/** The same, read. */
+export interface Choices extends Omit<HistoryOptions, "since" | "until" | "columns" | "severities"> {
+  readonly since: number | undefined;
+  readonly until: number | undefined;
+  /** By role. */
+  readonly columns: ReadonlyMap<string, string>;
+  /** By normalized label. */
+  readonly severities: ReadonlyMap<string, Impact>;
+  readonly zone: TimeZone;
+}
+
+/** Adds to the problems what is wrong with them. */
+export function choicesOf(options: HistoryOptions, zone: TimeZone, problems: Problem[]): Choices {
+  const wrong = (key: keyof HistoryOptions, message: string, suggestion?: string): undefined =>
+    void problems.push({ file: `--${key}`, path: "", message: `${quote(options[key])} ${message}`, suggestion });
+  const moment = (key: "since" | "until", clock: number): number | undefined => {
+    if (options[key] === undefined) return undefined;
+    const text = String(options[key]);
+    const [order, other] = options.dates ? [options.dates] : ordersOf([text]);
+    if (other) return wrong(key, "can mean two days: write the year first, as in 2024-01-31");
+    const read = parseMoment(text, order!) ?? anyMoment(text);
+    if (read?.day === undefined) return wrong(key, "is no day, such as 2024-01-31");
+    const seconds = secondsOf({ clock, ...read });
+    return read.zone === undefined && !isUnixTime(text) ? toUtc(zone, seconds) : seconds;
+  };
+  const [since, until] = [moment("since", 0), moment("until", DAY)];
+  if (since !== undefined && until !== undefined && until <= since) wrong("until", "is not after --since");
+  if (options.dates && !DATE_ORDERS.includes(options.dates)) wrong("dates", `is none of ${DATE_ORDERS.join(", ")}`);
+  const impact = IMPACTS.find((one) => one === parseThreshold(String(options.impact).toLowerCase()));
+  if (options.impact && !impact) wrong("impact", `is none of ${IMPACTS.join(", ")}`);
+  const columns = new Map(parsePairs(options.columns).map(([role, name]) => [ROLE_ALIASES.get(role) ?? role, name]));
+  if ([...columns].some(([role, name]) => !ROLES.includes(role) || name === ""))
+    wrong("columns", `is not like start=Seen,end=Fixed; a column can be ${ROLES.join(", ")}`);
+  const severities = new Map<string, Impact>();
+  const labels = parsePairs(options.severities);
+  for (const [label, level] of labels) {
+    const mapped = IMPACTS.find((one) => one === level.toLowerCase());
+    if (mapped) severities.set(normalizeLabel(label), mapped);
+  }
+  if (labels.some(([label]) => !severities.has(normalizeLabel(label))))
+    wrong("severities", `must map labels to ${IMPACTS.join(", ")}`, "red=critical,amber=minor");
+  return { ...options, ...(impact && { impact }), since, until, columns, severities, zone };
+}
+
+const ROLE_ALIASES: ReadonlyMap<string, string> = new Map([
+  ["severity", "impact"],
+  ["status", "state"],
+  ["duration", "length"],
+]);
+
+/** Splits `a=1,b=2` into pairs with lowercase keys. */
+function parsePairs(text: string | undefined): [string, string][] {
+  return (String(text ?? "").match(/[^,]+/g) ?? []).map((pair) => {
+    const [key = "", value = ""] = pair.split("=");
+    return [key.trim().toLowerCase(), value.trim()];
+  });
+}

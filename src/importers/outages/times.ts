@@ -1,0 +1,145 @@
+import { type DateOrder, isUnixTime, type Moment, ordersOf, parseMoment, secondsOf } from "../../input/dates/moment.js";
+import { type TimeZone, toUtc } from "../../input/dates/timeZone.js";
+import { type Problem, quote } from "../../input/diagnostics/problem.js";
+import { Unreadable } from "../../input/source/source.js";
+import { YEAR } from "../../input/units/duration.js";
+import { DAY } from "../../input/units/period.js";
+import { findDecimalMark, isAmbiguousNumber, normalizeNumber } from "./decimalMark.js";
+import { endsOf, isBareNumber, lengthOf } from "./length.js";
+import { isTold, LAST_CHANGE } from "./names.js";
+import type { Choices } from "./options.js";
+import type { Column, Columns, Row, Table } from "./table.js";
+
+const LONGEST = 30 * YEAR;
+const FIRST = { dmy: "day", mdy: "month", ymd: "year" };
+
+export const cellOf = ({ cells }: Row, { index }: Column): string => cells[index] ?? "";
+
+/** Reads when the rows of a table begin and end. A cell that cannot be read is added to the problems. */
+export class Times {
+  /** The names of the columns that were needed. */
+  readonly used = new Set<string>();
+  readonly notes = new Set<string>();
+  /** Whether any time read so far had a zone or was a Unix time. */
+  hasZones = false;
+  private readonly order: DateOrder;
+  private readonly zone: TimeZone;
+  private readonly decimalMarks: ReadonlyMap<Column, "." | "," | undefined>;
+
+  /** @throws Unreadable where the dates do not settle their order, and none is given. */
+  constructor(
+    private readonly table: Table,
+    private readonly columns: Columns,
+    private readonly problems: Problem[],
+    { dates: order, zone }: Choices,
+  ) {
+    this.zone = zone;
+    this.decimalMarks = new Map(
+      columns.length.map((column) => [column, findDecimalMark(table.rows.map((row) => cellOf(row, column)))]),
+    );
+    const dated = [...columns.start, ...columns.end];
+    const texts = table.rows.flatMap((row) => dated.map((column) => endsOf(cellOf(row, column))[0]));
+    const orders = order ? [order] : ordersOf(texts);
+    this.order = orders[0]!;
+    if (orders.length === 1) return;
+    const example = texts.find((text) => new Set(orders.map((one) => parseMoment(text, one)?.day)).size > 1);
+    const ways = orders.map((one) => `--dates ${one} if the ${FIRST[one]} comes first`).join(", ");
+    throw new Unreadable(
+      table,
+      `${quote(example)} can mean more than one day, and no other date settles it: add ${ways}`,
+    );
+  }
+
+  /** Undefined without a beginning; `to` is so without an end. @throws Unreadable */
+  of(row: Row, isClosed: boolean): { from: number; to: number | undefined; hasClock: boolean } | undefined {
+    const start = this.moment(row, this.columns.start, 0);
+    if (start.day === undefined) return undefined;
+    const ends = this.columns.end.filter(({ words }) => isClosed || !LAST_CHANGE.test(words));
+    const end = { ...this.moment(row, this.columns.start, 1), ...this.moment(row, ends, 0) };
+    const isLocal = start.zone === undefined && end.zone === undefined;
+    this.hasZones ||= !isLocal;
+    const absolute = (moment: Moment): number => (isLocal ? toUtc(this.zone, secondsOf(moment)) : secondsOf(moment));
+    const from = absolute({ zone: end.zone ?? 0, ...start });
+    const to = absolute({ ...start, ...end });
+    const hasClock = start.clock !== undefined;
+    const isExact = hasClock && end.clock !== undefined;
+    if (isExact && end.day !== undefined) return { from, to, hasClock };
+    if (isExact) {
+      const days = this.countMidnights(row, from, to);
+      return { from, to: absolute({ ...start, ...end, day: start.day + days * DAY }), hasClock };
+    }
+    const length = this.length(row);
+    if (length !== undefined) return { from, to: from + length, hasClock };
+    return { from, to: end.day === undefined || end.day === start.day ? undefined : to, hasClock };
+  }
+
+  /** An end without a day is the next such time, unless a length says that days lie between. */
+  private countMidnights(row: Row, from: number, to: number): number {
+    const [length = 0] = this.columns.length.flatMap((one) => this.parseLength(row, one) ?? []);
+    return Math.max(to < from ? 1 : 0, Math.round((from + Math.min(length, LONGEST) - to) / DAY));
+  }
+
+  /** Reads a duration cell with the decimal mark of its column, and notes a number that the column does not settle. */
+  private parseLength(row: Row, column: Column): number | undefined {
+    const cell = cellOf(row, column);
+    const mark = this.decimalMarks.get(column);
+    if (!mark && column.unit && isAmbiguousNumber(cell))
+      this.notes.add(
+        cell.includes(",")
+          ? `in ${quote(column.name)}, 1,200 is read as 1200; if the comma is a decimal mark, write 1.2`
+          : `in ${quote(column.name)}, 1.200 is read as 1.2; if the point separates thousands, write 1200`,
+      );
+    return lengthOf(column.unit ? normalizeNumber(cell, mark ?? ".") : cell, column.unit);
+  }
+
+  /** Its day and its time of day may stand in two columns. @param part 1: the end of a range. */
+  private moment(row: Row, columns: readonly Column[], part: 0 | 1): Moment {
+    let found: Moment = {};
+    for (const column of columns) {
+      const text = this.endsIn(cellOf(row, column))[part] ?? "";
+      const isKnown = (column.holds === "clock" ? found.clock : found.day) !== undefined;
+      if (isKnown || !isTold(text) || text === "0") continue;
+      const read = parseMoment(text, this.order);
+      if (!read) this.refuse(row, column, this.faultOf(text));
+      found = { ...(isUnixTime(text) && { zone: 0 }), ...read, ...found };
+      this.used.add(column.name);
+    }
+    return found;
+  }
+
+  /** `2024-01-05 10:00-05:00` has a zone where the end is told elsewhere, and else is a range. */
+  private endsIn(cell: string): [string, string?] {
+    const { end, length } = this.columns;
+    return end.length + length.length > 0 && /^[\d-]{10} [\d:]{5}-(0\d|10):[03]0$/.test(cell) ? [cell] : endsOf(cell);
+  }
+
+  private faultOf(text: string): string {
+    return parseMoment(text, ordersOf([text])[0]!)
+      ? `is no date with the ${FIRST[this.order]} first, as the others are read`
+      : "is no date or time; write one such as 2024-01-31 14:05";
+  }
+
+  private length(row: Row): number | undefined {
+    const told = this.columns.length.filter((column) => isTold(cellOf(row, column)));
+    for (const column of told) {
+      const length = this.parseLength(row, column);
+      if (length === undefined || length > LONGEST) continue;
+      if (!column.unit && /^\d+:\d\d$/.test(cellOf(row, column)))
+        this.notes.add(`1:30 is read as hours and minutes; if not, add --columns minutes=${column.index + 1}`);
+      this.used.add(column.name);
+      return length;
+    }
+    const [column] = told;
+    if (column && !column.unit && column.holds === "number" && isBareNumber(cellOf(row, column))) {
+      const message = `${quote(column.name)} has numbers without a unit: say whether they are seconds, minutes or hours`;
+      throw new Unreadable(this.table, message, `--columns minutes=${column.index + 1}`);
+    }
+    if (column) this.refuse(row, column, "is no length of an outage; write one such as 45 min or 1h 30m");
+    return undefined;
+  }
+
+  private refuse(row: Row, column: Column, fault: string): void {
+    const message = `${quote(cellOf(row, column))} ${fault}`;
+    this.problems.push({ file: this.table.file, line: row.line, path: column.name, message });
+  }
+}

@@ -1,0 +1,52 @@
+import { Block } from "../../input/source/block.js";
+import type { Entry, Place, Source } from "../../input/source/source.js";
+import type { Notes } from "../description/notes.js";
+import type { Value } from "../description/service.js";
+
+/**
+ * Pacemaker's configuration, in whichever form it was printed. It holds:
+ * - `node NAME` and `property`, each with its pairs of name and value;
+ * - `primitive ID CLASS TYPE`, with its parameters, its meta attributes and each `op NAME` with its pairs;
+ * - `location ID`;
+ * - `quorum`, as in corosync.conf, where the form tells of it.
+ */
+export type Cib = Block;
+
+export const emptyCib = ({ file }: Source): Cib => new Block("", { file, line: 1 });
+
+/** Adds those words to a block that are `name=value`. */
+export function addPairs(block: Block | undefined, words: readonly string[], at: Place): void {
+  for (const word of words) {
+    const [, name, value = ""] = /^([\w-]+)=(.*)$/.exec(word) ?? [];
+    if (name) block?.add(name, at, value);
+  }
+}
+
+/** Pacemaker 3 says fencing for stonith, and the first versions wrote _ for -. */
+export const propertyOf = (cib: Cib, name: string): Block | undefined =>
+  cib.get("property", name.replace("stonith", "fencing")) ??
+  cib.get("property", name) ??
+  cib.get("property", name.replaceAll("-", "_"));
+
+export const isFenceDevice = ({ words }: Block): boolean => words[1] === "stonith";
+
+const UNITS: readonly [RegExp, number][] = [
+  [/^(s|$)/, 1],
+  [/^ms/, 0.001],
+  [/^us/, 0.000001],
+  [/^m/, 60],
+  [/^h/, 3600],
+];
+
+/** Seconds, a number with a unit, or a period of ISO 8601. */
+export function intervalOf(entry: Entry | undefined, notes: Notes): Value<number> | undefined {
+  if (!entry?.text) return undefined;
+  const text = entry.text.trim().toLowerCase();
+  const parts = /^pt?(\d+[hms])+$/.test(text) ? text.match(/\d+[hms]/g)! : [text];
+  const value = parts.reduce((seconds, part) => {
+    const [, count, unit = ""] = /^(-?\d{1,9}(?:\.\d+)?)\s*([a-z]*)$/.exec(part) ?? [];
+    return seconds + Number(count) * Number(UNITS.find(([name]) => name.test(unit))?.[1]);
+  }, 0);
+  if (Number.isNaN(value)) return notes.refuse(entry, "a time such as 10s");
+  return { value, why: entry.key, at: entry.at, written: (seconds) => `${seconds}s` };
+}

@@ -1,0 +1,59 @@
+import { Block } from "../../input/source/block.js";
+import type { Source } from "../../input/source/source.js";
+import { elementsOf } from "../../input/source/xml.js";
+import { type Cib, emptyCib } from "./cib.js";
+
+export const isCibXml = ({ text }: Source): boolean => /(^[ \t]*|>)<(cib|crm_config)[\s/>]/m.test(text);
+
+const attribute = (element: Block, name: string): string => element.get(`@${name}`)?.text ?? "";
+
+/** The elements of a name, however deep. */
+const below = ({ inside }: Block, name: string): Block[] =>
+  inside.flatMap((one) => (one.key === name ? [one] : below(one, name)));
+
+/** Of two with one name the first counts, so it comes last. Sets under a rule hold only at times. */
+const pairsOf = ({ inside }: Block): Block[] =>
+  inside
+    .filter((set) => /_attributes$|_set$/.test(set.key) && !set.get("rule"))
+    .flatMap((set) => below(set, "nvpair"))
+    .filter((pair) => attribute(pair, "value") !== "")
+    .map((pair) => new Block(attribute(pair, "name"), pair.at, [attribute(pair, "value")]))
+    .reverse();
+
+/** What `cibadmin --query` prints; prompts around it are passed over. @throws Unreadable */
+export function cibInXml(source: Source): Cib {
+  const text = source.text
+    .replace(/^[^<]*(<\?xml[^>]*>)?/, (before) => before.replace(/.+/g, ""))
+    .replace(/(?<=<\/cib>)[^<]*$/, "");
+  const root = elementsOf({ ...source, text });
+  const [configuration = root] = below(root, "configuration");
+  const all = (name: string) => below(configuration, name);
+  const templates = new Map(all("template").map((one) => [attribute(one, "id"), one]));
+  return new Block(
+    "",
+    emptyCib(source).at,
+    [],
+    [
+      ...all("crm_config").map((one) => new Block("property", one.at, [], pairsOf(one))),
+      ...all("node")
+        .filter((node) => attribute(node, "type") !== "remote")
+        .map((node) => new Block("node", node.at, [attribute(node, "uname")], pairsOf(node))),
+      ...all("primitive").map((one) => primitiveOf(one, templates.get(attribute(one, "template")))),
+      ...all("rsc_location").map((one) => new Block("location", one.at, [attribute(one, "id")])),
+    ],
+  );
+}
+
+function primitiveOf(own: Block, template: Block | undefined): Block {
+  const words = [attribute(own, "id"), attribute(template ?? own, "class"), attribute(template ?? own, "type")];
+  const inside = (template ? [template, own] : [own]).flatMap((one) => [
+    ...pairsOf(one),
+    ...below(one, "op").map(opOf),
+  ]);
+  return new Block("primitive", own.at, words, inside);
+}
+
+function opOf(op: Block): Block {
+  const pairs = op.inside.map(({ key, at, words }) => new Block(key.replace("@", ""), at, words));
+  return new Block("op", op.at, [attribute(op, "name")], pairs);
+}

@@ -1,0 +1,202 @@
+import { type Entry, type Place, type Source, Unreadable } from "../../input/source/source.js";
+import { either, type Tree, treesOf } from "../../input/source/tree.js";
+import { parseWindow } from "../../input/units/window.js";
+import type { Notes } from "../description/notes.js";
+import { identifySloFormat, mentionsSloFormat, type SloFormat } from "./recognize.js";
+
+/** One SLO as a file defines it. */
+export interface SloDefinition {
+  readonly format: SloFormat;
+  readonly name: string;
+  /** The service, namespace or parent SLO that tells it from others of the same name. */
+  readonly scope: string | undefined;
+  readonly at: Place;
+  /** What it counts as good: successful requests, time that is up, fast requests, or another metric within a threshold. */
+  readonly measures: "requests" | "time" | "slices" | "latency" | "threshold";
+  /** Reads the numbers, and adds what is wrong with them to `notes`. Only the SLOs that matter need to be valid. */
+  read(notes: Notes): SloValues | undefined;
+}
+
+/** The numbers of an SLO. */
+export interface SloValues {
+  /** Percent. */
+  readonly percent: number;
+  /** In the notation of a scenario; undefined if the file names none. */
+  readonly window: string | undefined;
+  /** How the window was interpreted, where that is not obvious. */
+  readonly remark?: string | undefined;
+}
+
+/** The SLOs in a file. */
+export interface SloFile {
+  readonly format: SloFormat;
+  readonly definitions: readonly SloDefinition[];
+  /** False if it also has other documents, such as Kubernetes workloads. */
+  readonly holdsOnlySlos: boolean;
+}
+
+/** Finds the SLOs in a file. Returns undefined if no document is of Sloth, Pyrra or OpenSLO. @throws Unreadable */
+export function findSlos(source: Source): SloFile | undefined {
+  if (!mentionsSloFormat(source.text)) return undefined;
+  const documents = treesOf(source).flatMap(unwrapList);
+  const formats = documents.map((one) => identifySloFormat(one.get("apiVersion").text, one.get("version").text));
+  const format = formats.find((one) => one !== undefined);
+  if (format === undefined) return undefined;
+  const definitions = documents.flatMap((document, i) => (formats[i] ? READERS[formats[i]](document, documents) : []));
+  if (definitions.length > MAX_SLOS) throw new Unreadable(source, `defines more than ${MAX_SLOS} SLOs`);
+  return { format, definitions, holdsOnlySlos: !formats.includes(undefined) };
+}
+
+const MAX_SLOS = 100_000;
+
+/** A document may be a plain list of objects, or a Kubernetes `List`. */
+function unwrapList(document: Tree): readonly Tree[] {
+  if (document.items.length > 0) return document.items;
+  return document.get("kind").text?.endsWith("List") ? document.get("items").items : [document];
+}
+
+const READERS: Readonly<Record<SloFormat, (document: Tree, all: readonly Tree[]) => SloDefinition[]>> = {
+  Sloth: readSloth,
+  Pyrra: readPyrra,
+  OpenSLO: readOpenSlo,
+};
+
+/** Sloth's plain spec and its `PrometheusServiceLevel` resource. The window is a flag of Sloth itself, and is in neither. */
+function readSloth(document: Tree): SloDefinition[] {
+  const spec = either(document.get("spec"), document);
+  return spec.get("slos").items.map((slo) => {
+    const name = slo.get("name").text ?? "unnamed";
+    const indicator = slo.get("sli");
+    const isLatency = measuresLatency(indicator, name, slo.get("labels", "category").text);
+    return {
+      format: "Sloth",
+      name,
+      scope: spec.get("service").text,
+      at: slo.at,
+      measures: isLatency ? "latency" : indicator.get("raw").exists ? "time" : "requests",
+      read(notes) {
+        const percent = readTarget(slo.get("objective"), "percent", notes);
+        return percent === undefined ? undefined : { percent, window: undefined };
+      },
+    };
+  });
+}
+
+function readPyrra(document: Tree): SloDefinition[] {
+  if (document.get("kind").text !== "ServiceLevelObjective") return [];
+  const spec = document.get("spec");
+  const has = (kind: string) => spec.get("indicator", kind).exists;
+  return [
+    {
+      format: "Pyrra",
+      name: document.get("metadata", "name").text ?? "unnamed",
+      scope: document.get("metadata", "namespace").text,
+      at: spec.get("target").at,
+      measures: has("latency") || has("latencyNative") ? "latency" : has("bool_gauge") ? "time" : "requests",
+      read(notes) {
+        const percent = readTarget(spec.get("target"), "percent", notes);
+        const window = readWindow(spec.get("window"), notes);
+        return percent === undefined ? undefined : { percent, window };
+      },
+    },
+  ];
+}
+
+/** OpenSLO v1alpha, v1 and v2alpha. Each objective of an SLO is a definition of its own. */
+function readOpenSlo(document: Tree, all: readonly Tree[]): SloDefinition[] {
+  if (document.get("kind").text !== "SLO") return [];
+  const spec = document.get("spec");
+  const name = document.get("metadata", "name").text ?? "unnamed";
+  const { items } = spec.get("objectives");
+  const objectives = items.length > 0 ? items : [spec.get("objectives")];
+  return objectives.map((objective, i) => {
+    const own = either(objective.get("displayName"), objective.get("name")).text;
+    const indicator = either(findIndicator(objective, all), objective.get("ratioMetrics"), findIndicator(spec, all));
+    const names = [own, indicator.get("metadata", "name").text, name, document.get("metadata", "displayName").text];
+    const hasThreshold = either(indicator.get("spec"), indicator).get("thresholdMetric").exists;
+    // An upper limit on a metric is about speed or size. A lower limit, as on `up`, is about being there.
+    const isUpperLimit = hasThreshold && /^lte?$/.test(objective.get("op").text ?? "");
+    const isInSlices = spec.get("budgetingMethod").text?.toLowerCase() === "timeslices";
+    const counted = isInSlices ? "slices" : hasThreshold ? "time" : "requests";
+    const isOther = isUpperLimit && !names.some((one) => AVAILABILITY.test(one ?? ""));
+    return {
+      format: "OpenSLO",
+      name: objectives.length > 1 ? (own ?? `${name}#${i + 1}`) : name,
+      scope: objectives.length > 1 ? name : spec.get("service").text,
+      at: objective.at,
+      measures: measuresLatency(indicator, ...names) ? "latency" : isOther ? "threshold" : counted,
+      read(notes) {
+        const inPercent = objective.get("targetPercent");
+        const percent = inPercent.exists
+          ? readTarget(inPercent, "percent", notes)
+          : readTarget(objective.get("target"), "fraction", notes);
+        const window = readOpenSloWindow(either(spec.get("timeWindow"), spec.get("timeWindows")), notes);
+        return percent === undefined ? undefined : { percent, ...window };
+      },
+    };
+  });
+}
+
+/** The indicator of an SLO or of one objective, inline or by reference. */
+function findIndicator(owner: Tree, all: readonly Tree[]): Tree {
+  const inline = either(owner.get("indicator"), owner.get("sli"));
+  const reference = either(owner.get("indicatorRef"), owner.get("sliRef")).text;
+  if (reference === undefined) return inline;
+  return all.find((one) => one.get("kind").text === "SLI" && one.get("metadata", "name").text === reference) ?? inline;
+}
+
+const V1ALPHA_UNITS: ReadonlyMap<string, string> = new Map(
+  Object.entries({ second: "s", minute: "min", hour: "h", day: "d", week: "w", month: "M", quarter: "Q", year: "y" }),
+);
+
+function readOpenSloWindow(windows: Tree, notes: Notes): Pick<SloValues, "window" | "remark"> {
+  const [first = windows] = windows.items;
+  const isCalendar = first.get("calendar").exists && first.get("isRolling").text !== "true";
+  const unit = first.get("unit");
+  const inUnits = `${first.get("count").text ?? 1}${V1ALPHA_UNITS.get(unit.text?.toLowerCase() ?? "") ?? ` ${unit.text}`}`;
+  const entry: Entry = unit.exists ? { key: "timeWindows", at: unit.at, text: inUnits } : first.get("duration");
+  // The specification's own examples write a calendar month as 1m, which by its rules is a minute.
+  const months = isCalendar ? /^(\d|1[0-2])m$/.exec(entry.text ?? "")?.[1] : undefined;
+  if (months) return { window: `${months}M`, remark: `The calendar window ${months}m is read as months, not minutes.` };
+  const window = readWindow(entry, notes);
+  const varies = /[MQ]$/.test(window ?? "");
+  return { window, remark: varies ? "A month counts as 30.44 days, its average length." : undefined };
+}
+
+function readWindow(entry: Entry, notes: Notes): string | undefined {
+  const text = entry.text?.trim();
+  if (text === undefined || "value" in parseWindow(text)) return text;
+  return notes.refuse(entry, "a window between a minute and 10 years (such as 28d)");
+}
+
+/** Reads a target as a percentage. A percentage below 1 is refused: it is a fraction in the wrong field. */
+function readTarget(entry: Entry, unit: "percent" | "fraction", notes: Notes): number | undefined {
+  const wanted = unit === "percent" ? "a percentage below 100 (such as 99.9)" : "a fraction below 1 (such as 0.999)";
+  if (entry.text === undefined) {
+    notes.problems.push({ ...entry.at, path: entry.key, message: `is missing: write ${wanted}` });
+    return undefined;
+  }
+  const number = /^(\d+\.?\d*|\.\d+)(e-?\d+)?$/i.test(entry.text.trim()) ? Number(entry.text) : Number.NaN;
+  const percent = Number((unit === "percent" ? number : 100 * number).toPrecision(14));
+  return percent >= 1 && percent < 100 ? percent : notes.refuse(entry, wanted);
+}
+
+const LATENCY = /latenc|\bslow|response[-_ ]?time|\bp(50|9\d+)\b/i;
+const AVAILABILITY = /availab|uptime|error|success/i;
+/** A finite histogram bucket, a quantile of a histogram, or a Sloth plugin for latency. */
+const LATENCY_QUERY = /\ble\s*=~?\s*\\?["']\d|histogram_(quantile|fraction)|(^|\/)[\w-]*latency[\w-]*$/;
+
+/** Judges by the queries, and then by the first of the names that says what is measured. */
+function measuresLatency(indicator: Tree, ...names: readonly (string | undefined)[]): boolean {
+  if (listTexts(indicator).some((text) => LATENCY_QUERY.test(text))) return true;
+  const telling = names.find((name) => name !== undefined && (LATENCY.test(name) || AVAILABILITY.test(name)));
+  return telling !== undefined && !AVAILABILITY.test(telling);
+}
+
+/** The texts in a tree, up to a limit: YAML aliases can make a small file into a huge tree. */
+function listTexts(root: Tree): string[] {
+  const queue = [root];
+  for (let i = 0; i < queue.length && queue.length < 1000; i++)
+    for (const child of [...queue[i]!.items, ...queue[i]!.entries]) queue.push(child);
+  return queue.flatMap(({ text }) => text?.slice(0, 5000) ?? []);
+}

@@ -1,0 +1,103 @@
+import { architectureNamed } from "../architectures/registry.js";
+import { MOST_PROBLEMS, type Problem } from "../input/diagnostics/problem.js";
+import type { Catalogue } from "../input/presets/presets.js";
+import { type Source, Unreadable } from "../input/source/source.js";
+import { readScenario } from "../scenario/readScenario.js";
+import { findCloudEvidence } from "./cloud.js";
+import type { Format } from "./description/format.js";
+import { type LeftOut, Notes } from "./description/notes.js";
+import type { Service } from "./description/service.js";
+import { inForce } from "./inForce.js";
+import { joined, type Told } from "./join.js";
+import { FILE_FORMATS } from "./registry.js";
+import { scenarioOf, valuesOf } from "./scenarioOf.js";
+import type { ImportedSlo } from "./slo/select.js";
+import { separateSlos } from "./slo/separate.js";
+
+/** What some files describe together. */
+export interface System {
+  readonly files: readonly { readonly file: string; readonly format: string }[];
+  /** At least one. */
+  readonly services: readonly Service[];
+  /** Those that the files only point to, and that are in no scenario. */
+  readonly aside: readonly Service[];
+  readonly leftOut: readonly LeftOut[];
+  /** The SLO that Sloth, Pyrra or OpenSLO documents among the files define. */
+  readonly slo?: ImportedSlo | undefined;
+  /** Where and how the files show that the system runs in a cloud, if they do. */
+  readonly cloudEvidence: string | undefined;
+}
+
+export const formatOf = (source: Source): Format | undefined => FILE_FORMATS.find((one) => one.recognises(source));
+
+/** Reads the files of other programs as one system, or finds all that is wrong with them. Never throws for what stands in them. */
+export function systemIn(
+  given: readonly Source[],
+  catalogue: Catalogue,
+): System | { readonly problems: readonly Problem[] } {
+  const slos = separateSlos(given);
+  if (slos.problems.length > 0) return { problems: slos.problems };
+  const sources = given.filter((source) => !slos.dedicated.has(source));
+  const notes = new Notes();
+  const formats = sources.map(formatOf);
+  const told = [...new Set(formats)].flatMap((format) => {
+    const own = sources.filter((_, i) => formats[i] === format);
+    if (format) return toldBy(format, own, notes);
+    notes.problems.push(...own.map(unknownFile));
+    return [];
+  });
+  if (notes.problems.length > 0) return { problems: once(notes.problems).slice(0, MOST_PROBLEMS) };
+  const all = joined(told).map((service) => inForce(service, catalogue));
+  const problems = all.flatMap((service) => beyondTheModel(service, catalogue));
+  if (problems.length > 0) return { problems: once(problems).slice(0, MOST_PROBLEMS) };
+  const aside = all.filter(({ standIn }) => standIn?.isAside);
+  for (const { at, summary } of aside) notes.leaveOut(at, `outages of ${summary}, of which the files say too little`);
+  for (const { at, standIn, format } of told)
+    if (standIn?.leavesOut && !aside.some((one) => one.format === format)) notes.leaveOut(at, standIn.leavesOut);
+  return {
+    files: [
+      ...sources.map(({ file }, i) => ({ file, format: formats[i]!.name })),
+      ...[...slos.dedicated].map(([{ file }, format]) => ({ file, format })),
+    ],
+    slo: slos.slo,
+    services: all.filter((service) => !aside.includes(service)),
+    aside,
+    leftOut: once(notes.leftOut),
+    cloudEvidence: findCloudEvidence(sources, all),
+  };
+}
+
+const once = <T>(all: readonly T[]): T[] => [...new Map(all.map((one) => [JSON.stringify(one), one])).values()];
+
+function unknownFile({ file }: Source): Problem {
+  const known = FILE_FORMATS.map(({ name }) => name).join(", ");
+  return { file, path: "", message: `is no scenario, and no file of a kind that hasim reads (${known})` };
+}
+
+function toldBy(format: Format, sources: readonly Source[], notes: Notes): Told[] {
+  try {
+    const services = format.read(sources, notes);
+    if (services.length === 0 && notes.problems.length === 0)
+      throw new Unreadable(sources[0]!, `is a file of ${format.name} that describes nothing which serves`);
+    return services.map((service) => ({ ...service, format: format.name }));
+  } catch (error) {
+    if (!(error instanceof Unreadable)) throw error;
+    notes.problems.push(error.problem);
+    return [];
+  }
+}
+
+/** What a scenario may not say, told at the line that it came from. */
+function beyondTheModel(service: Service, catalogue: Catalogue): Problem[] {
+  const read = readScenario(scenarioOf([service], service.name), service.at.file, catalogue);
+  const wrong =
+    "problems" in read
+      ? read.problems
+      : service.design
+        ? architectureNamed(read.scenario.architecture)!.complaints(read.scenario.spec)
+        : [];
+  return wrong.map(({ path, message }) => {
+    const [, value] = valuesOf(service).find(([field]) => `${path}.`.startsWith(`${field}.`)) ?? [];
+    return { ...(value?.at ?? service.at), path: value?.why || path, message };
+  });
+}

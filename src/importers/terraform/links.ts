@@ -1,0 +1,111 @@
+import type { Tree } from "../../input/source/tree.js";
+import { type Estate, type Resource, textsOf, within } from "./resources.js";
+
+const INDEX = /\[[^\]]*\]/g;
+const ID_KEYS = ["id", "arn", "name", "cluster_identifier"];
+const MODULE = /^(?:module\.[\w-]+(?:\[[^\]]*\])?\.)*/;
+
+/**
+ * The resources that an attribute points to: by their ids, or where a plan does not know these yet, by what the configuration refers to,
+ * through variables and outputs of modules. Locals are in no plan.
+ */
+export function linked(estate: Estate, from: Resource, type: RegExp | string, ...path: string[]): Resource[] {
+  const { byId, byAddress, byBlock, position } = indexResources(estate);
+  const select = (found: readonly Resource[]): Resource[] =>
+    [...new Set(found)]
+      .filter((one) => (typeof type === "string" ? one.type === type : type.test(one.type)))
+      .sort((a, b) => position.get(a)! - position.get(b)!);
+  const known = select(textsOf(within(from.values, ...path)).flatMap((id) => byId.get(id) ?? []));
+  if (known.length > 0) return known;
+  const prefix = MODULE.exec(from.address)![0];
+  const modules = prefix.match(/module\.[\w-]+(\[[^\]]*\])?/g) ?? [];
+  const own = from.address.slice(prefix.length).replace(INDEX, "");
+  const written = moduleAt(estate, modules)
+    .get("resources")
+    .items.find((one) => one.get("address").text === own);
+  const addresses = written ? referredTo(estate, modules, within(written.get("expressions"), ...path), new Set()) : [];
+  return select(
+    addresses.flatMap((address) => [
+      ...listPrefixes(`${address}.`, /\./g).flatMap((one) => byAddress.get(one) ?? []),
+      ...(byBlock.get(address) ?? []),
+    ]),
+  );
+}
+
+type Lookup = ReadonlyMap<string, readonly Resource[]>;
+
+/** Finds the target of a link without a pass over all resources, of which a plan may have tens of thousands. */
+interface ResourceIndex {
+  readonly byId: Lookup;
+  readonly byAddress: Lookup;
+  /** By an address without its index: `aws_subnet.a` finds `aws_subnet.a[0]`. */
+  readonly byBlock: Lookup;
+  readonly position: ReadonlyMap<Resource, number>;
+}
+
+const indexes = new WeakMap<Estate, ResourceIndex>();
+
+function indexResources(estate: Estate): ResourceIndex {
+  const { resources } = estate;
+  const index = indexes.get(estate) ?? {
+    byId: indexBy(resources, ({ values }) => ID_KEYS.map((key) => values.get(key).text ?? "")),
+    byAddress: indexBy(resources, ({ address }) => [address]),
+    byBlock: indexBy(resources, ({ address }) => listPrefixes(address, /\[/g)),
+    position: new Map(resources.map((resource, i) => [resource, i])),
+  };
+  indexes.set(estate, index);
+  return index;
+}
+
+function indexBy(resources: readonly Resource[], listKeys: (resource: Resource) => string[]): Lookup {
+  const lookup = new Map<string, Resource[]>();
+  for (const resource of resources)
+    for (const key of listKeys(resource)) (lookup.get(key) ?? lookup.set(key, []).get(key)!).push(resource);
+  return lookup;
+}
+
+/** The text before each occurrence of a separator. */
+const listPrefixes = (text: string, separator: RegExp): string[] =>
+  [...text.matchAll(separator)].map(({ index }) => text.slice(0, index));
+
+const callOf = (parent: Tree, module: string): Tree =>
+  parent.get("module_calls", module.replace(INDEX, "").slice("module.".length));
+
+const moduleAt = ({ configuration }: Estate, modules: readonly string[]): Tree =>
+  modules.reduce((parent, module) => callOf(parent, module).get("module"), configuration);
+
+function referredTo(estate: Estate, modules: readonly string[], expression: Tree, seen: Set<Tree>): string[] {
+  if (seen.has(expression)) return [];
+  seen.add(expression);
+  // Beside `aws_subnet.a[0].id` stand `aws_subnet.a[0]` and `aws_subnet.a`.
+  const all = textsOf(expression.get("references"));
+  const longest = all.filter((one) => !all.some((other) => other.startsWith(`${one}.`) || other.startsWith(`${one}[`)));
+  return longest.flatMap((reference) => {
+    const [, module, name = "", index] =
+      /^(?:var|(module\.[\w-]+(?:\[[^\]]*\])?))\.([\w-]+)(\[\d+\])?/.exec(reference) ?? [];
+    if (name === "" || !(module || modules[0])) return [[...modules, reference].join(".")];
+    const there = module ? [...modules, module] : modules.slice(0, -1);
+    const given = module
+      ? moduleAt(estate, there).get("outputs", name, "expression")
+      : callOf(moduleAt(estate, there), modules.at(-1)!).get("expressions", name);
+    const found = referredTo(estate, there, given, new Set(seen));
+    if (!index) return found;
+    return found.length === 1 ? [found[0] + index] : (found[Number(index.slice(1, -1))] ?? []);
+  });
+}
+
+/** Asked for each of hundreds of machines, of as many attachments. */
+const pointers = new WeakMap<Estate, Map<string, (readonly [from: Resource, to: Resource])[]>>();
+
+/** Those of a type whose attribute points to this one. */
+export function pointingTo(estate: Estate, to: Resource, type: RegExp, attribute: string): Resource[] {
+  const known = pointers.get(estate) ?? pointers.set(estate, new Map()).get(estate)!;
+  const key = [type, attribute, to.type].join();
+  const pairs =
+    known.get(key) ??
+    estate.resources
+      .filter((one) => !one.isData && type.test(one.type))
+      .flatMap((from) => linked(estate, from, to.type, attribute).map((one) => [from, one] as const));
+  known.set(key, pairs);
+  return pairs.filter(([, one]) => one === to).map(([from]) => from);
+}

@@ -1,0 +1,103 @@
+import { z } from "zod";
+import { quote } from "../diagnostics/problem.js";
+import { describeLaw, describeLife } from "../distributions/law.js";
+import { type LawNotation, law, life } from "../distributions/lawNotation.js";
+import { crews, data, dataRate, duration, rate, share } from "../document/fields.js";
+import { formatDuration, YEAR } from "../units/duration.js";
+import type { Assumption } from "./assumption.js";
+import type { Catalogue, Preset } from "./presets.js";
+
+/** Looks defaults up in the catalogue and remembers each one it gave, so that a report can say what was assumed. */
+export interface Defaults {
+  readonly assumptions: readonly Assumption[];
+  has(preset: string): boolean;
+  law(what: string, preset: string): LawNotation;
+  life(what: string, preset: string): LawNotation;
+  seconds(what: string, preset: string): number;
+  share(what: string, preset: string): number;
+  /** Events per second. */
+  rate(what: string, preset: string): number;
+  word(what: string, preset: string): string;
+  flag(what: string, preset: string): boolean;
+  /** Bytes, and bytes a second. */
+  data(what: string, preset: string): number;
+  dataRate(what: string, preset: string): number;
+  /** A whole number, 0 or more. */
+  count(what: string, preset: string): number;
+  /** What a preset is by its nature: nothing that could be otherwise, and so no assumption. Undefined where there is none. */
+  nature(preset: string): unknown;
+  /** +Infinity when unlimited. */
+  crews(what: string, preset: string): number;
+}
+
+const aWord = z.string();
+const aFlag = z.boolean();
+const aCount = z.int().min(0);
+
+/** Defaults from `catalogue`. Its methods throw an Error when a preset is missing or not of its kind: then the presets are broken. */
+export function defaultsFrom(catalogue: Catalogue): Defaults {
+  const given = new Map<string, Assumption>();
+  const use = <T>(what: string, id: string, schema: z.ZodType<T>, words: (value: T) => string): T => {
+    const { value, told } = readOnce(presetOf(catalogue, id), schema, words);
+    if (told) given.set(`${what} ${id}`, { what, ...told });
+    return value;
+  };
+  return {
+    get assumptions() {
+      return [...given.values()];
+    },
+    has: (id) => catalogue.presets.has(id),
+    law: (what, id) => use(what, id, law, describeLaw),
+    life: (what, id) => use(what, id, life, describeLife),
+    seconds: (what, id) => use(what, id, duration, formatDuration),
+    share: (what, id) => use(what, id, share, (value) => `${Number((100 * value).toPrecision(12))} %`),
+    rate: (what, id) => use(what, id, rate, (value) => `${Number((value * YEAR).toPrecision(3))}/y`),
+    word: (what, id) => use(what, id, aWord, (value) => value),
+    flag: (what, id) => use(what, id, aFlag, String),
+    data: (what, id) => use(what, id, data, (value) => `${value / 1e9} GB`),
+    dataRate: (what, id) => use(what, id, dataRate, (value) => `${value / 1e6} MB/s`),
+    count: (what, id) => use(what, id, aCount, String),
+    nature: (id) => catalogue.presets.get(id)?.value,
+    crews: (what, id) =>
+      use(what, id, crews, (value) => (value === Number.POSITIVE_INFINITY ? "unlimited" : String(value))),
+  };
+}
+
+/** The preset with this id. @throws Error when there is none. */
+export function presetOf(catalogue: Catalogue, id: string): Preset {
+  const preset = catalogue.presets.get(id);
+  if (preset === undefined) throw new Error(`the presets lack "${id}"`);
+  return preset;
+}
+
+/** A preset as a value, and what is told of it. */
+interface Read<T> {
+  readonly schema: z.ZodType<T>;
+  readonly value: T;
+  /** Undefined where the scenario says it itself. */
+  readonly told: Omit<Assumption, "what"> | undefined;
+}
+
+/** What was read stays with its preset: a plan reads the same ones for hundreds of designs. */
+const reads = new WeakMap<Preset, Read<unknown>>();
+
+function readOnce<T>(preset: Preset, schema: z.ZodType<T>, words: (value: T) => string): Read<T> {
+  const known = reads.get(preset);
+  if (known?.schema === schema) return known as Read<T>;
+  const { id, grade, source } = preset;
+  const value = understood(schema, preset, preset.value);
+  const side = (end: unknown) => (end === undefined ? undefined : words(understood(schema, preset, end)));
+  const told =
+    grade === "given"
+      ? undefined
+      : { value: words(value), low: side(preset.low), high: side(preset.high), grade, source, preset: id };
+  const read = { schema, value, told };
+  reads.set(preset, read);
+  return read;
+}
+
+function understood<T>(schema: z.ZodType<T>, { id }: Preset, value: unknown): T {
+  const read = schema.safeParse(value);
+  if (!read.success) throw new Error(`the preset "${id}" cannot be ${quote(value)}: ${read.error.issues[0].message}`);
+  return read.data;
+}

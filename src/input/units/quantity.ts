@@ -1,0 +1,155 @@
+import { editDistance } from "../diagnostics/nearest.js";
+import { quote } from "../diagnostics/problem.js";
+import { LONGEST_QUANTITY, plain } from "./digits.js";
+
+/** The outcome of reading a quantity: a value, or what is wrong with it and what was meant, where that is known. */
+export type Parsed<T> =
+  | { readonly value: T; readonly warning?: string }
+  | {
+      readonly message: string;
+      readonly suggestion?: string | undefined;
+      /** The message names several things that were possibly meant. */
+      readonly isUnclear?: true;
+      /** The meaning that release 0.1.0 gave this ambiguous text. See `resolveAmbiguity`. */
+      readonly fallback?: { readonly written: string; readonly warning: string };
+    };
+
+/** One thing that a text can mean: its value, and how to write it so that it means nothing else. */
+export interface Way<T> {
+  readonly value: T;
+  readonly written: string;
+  /** What the user should check if the text is read this way. It follows the quoted text in a message. */
+  readonly warning?: string | undefined;
+}
+
+/** What people write for one kind of quantity. */
+export interface Kind<T> {
+  /** "duration" */
+  readonly name: string;
+  /** "a number with ms, s, min…", "such as $5000" */
+  readonly accepted: string;
+  /** Its units in full, for slips of the pen. */
+  readonly words: readonly string[];
+  /** Everything that a text can mean and that there can be; the text is as `plain` makes it. */
+  ways(text: string): readonly Way<T>[];
+  /** The comparison that may stand before a value: "upper" accepts `<= 4h`, "lower" accepts `>= 99.95%`. */
+  readonly bound?: Bound;
+  /** The ambiguous texts that release 0.1.0 accepted, and the index of the meaning it gave them (-1 is the last). */
+  readonly released?: { readonly form: RegExp; readonly way: 0 | -1 };
+  /** What is wrong with a text that means nothing, where more can be said than that; and what was meant, where that is known. */
+  fault?(text: string): { readonly message: string; readonly suggestion?: string | undefined } | undefined;
+}
+
+/** Texts that are remembered for each kind: a plan reads the same ones for hundreds of designs. */
+const REMEMBERED = 10_000;
+
+/**
+ * The one reader of quantities. It takes what has one meaning, and names both where there are two; what it suggests it has read itself,
+ * and it means what the text says.
+ */
+export function reader<T>(kind: Kind<T>): (text: string) => Parsed<T> {
+  const known = new Map<string, Parsed<T>>();
+  return (text) => {
+    const before = known.get(text);
+    if (before !== undefined) return before;
+    if (text.length > LONGEST_QUANTITY) return refusal(kind, text);
+    const read = readOnce(kind, text);
+    if (known.size >= REMEMBERED) known.clear();
+    known.set(text, read);
+    return read;
+  };
+}
+
+function readOnce<T>(kind: Kind<T>, text: string): Parsed<T> {
+  const typed = kind.bound ? stripBound(plain(text), kind.bound) : plain(text);
+  const ways = different(kind.ways(typed));
+  if (ways.length === 1) {
+    const [{ value, warning }] = ways as [Way<T>];
+    return warning === undefined ? { value } : { value, warning: `${quote(text)} ${warning}` };
+  }
+  if (ways.length > 1) {
+    const meanings = ways.map(({ written }) => written);
+    const written = kind.released?.form.test(text.trim()) ? meanings.at(kind.released.way) : undefined;
+    return {
+      message: `${quote(text)} can mean ${meanings.join(" or ")}: write which`,
+      isUnclear: true,
+      ...(written && { fallback: { written, warning: describeAmbiguity(text, meanings, written) } }),
+    };
+  }
+  if (/^[^\w]?-\s*[^\w\s]?[\d.]/.test(typed)) return { message: `${quote(text)} is negative; ${one(kind)} cannot be` };
+  const fault = kind.fault?.(typed);
+  if (fault) return { message: `${quote(text)} ${fault.message}`, suggestion: fault.suggestion };
+  if (/[\w%] ?- ?\d/.test(typed) && !/e-\d/i.test(typed))
+    return { message: `${quote(text)} is not ${one(kind)} but a range` };
+  return refusal(kind, text, boundOf(kind, typed) ?? slipOf(kind, typed));
+}
+
+/** The warning for a value that has several meanings and is read as one of them. */
+export const describeAmbiguity = (text: string, meanings: readonly string[], chosen: string): string =>
+  `${quote(text)} can mean ${meanings.join(" or ")}, and is read as ${chosen}. Write the one you mean`;
+
+/**
+ * Parses a text of a scenario or a flag. An ambiguous text that release 0.1.0 accepted keeps the meaning it had there, with a warning
+ * that the caller has to show. Other ambiguous texts are refused.
+ */
+export function resolveAmbiguity<T>(parse: (text: string) => Parsed<T>, text: string): Parsed<T> {
+  const parsed = parse(text);
+  if ("value" in parsed || !parsed.fallback) return parsed;
+  const resolved = parse(parsed.fallback.written);
+  return "value" in resolved ? { value: resolved.value, warning: parsed.fallback.warning } : parsed;
+}
+
+type Bound = "upper" | "lower";
+
+const BOUNDS: Readonly<Record<Bound, RegExp>> = {
+  upper: /^(?:<=?|≤|(?:under|below|within|less than|no more than|at most|up to|max(?:imum)?\.?) )\s*(?=[^\s<>=])/i,
+  lower: /^(?:>=?|≥|(?:over|above|more than|at least|min(?:imum)?\.?) )\s*(?=[^\s<>=])/i,
+};
+
+/** Removes a leading comparison in the given direction: "under 5 minutes" → "5 minutes". */
+export const stripBound = (text: string, bound: Bound): string => text.replace(BOUNDS[bound], "");
+
+/** Whether a text begins with a comparison, as `<= 4h` and `at least 99%` do. */
+export const hasBound = (text: string): boolean => Object.values(BOUNDS).some((bound) => bound.test(text.trim()));
+
+/** The value in `<60s`, `>= 99.9%`, `about 5 min`: a field says by itself whether it is the least or the most. */
+function boundOf<T>(kind: Kind<T>, text: string): string | undefined {
+  const value = /^(?:[<>]=?|[=≤≥]|about\b|approx\b\.?|ca\b\.?)\s*(.+)$/i.exec(text)?.[1];
+  return value !== undefined && different(kind.ways(value)).length === 1 ? value : undefined;
+}
+
+/** What one of several readers makes of a text; where none can, what is unclear, or else what the last one says. */
+export function firstOf<T>(text: string, readers: readonly ((text: string) => Parsed<T>)[]): Parsed<T> {
+  const reads = readers.map((read) => read(text));
+  return reads.find((read) => "value" in read) ?? reads.find((read) => "isUnclear" in read) ?? reads.at(-1)!;
+}
+
+function different<T>(ways: readonly Way<T>[]): readonly Way<T>[] {
+  if (ways.length < 2) return ways;
+  const key = ({ value }: Way<T>) => JSON.stringify(value);
+  return ways.filter((way, i) => ways.findIndex((other) => key(other) === key(way)) === i);
+}
+
+function refusal<T>(kind: Kind<T>, text: string, suggestion?: string): Parsed<never> {
+  return { message: `${quote(text)} is not ${one(kind)} (${kind.accepted})`, suggestion };
+}
+
+const one = ({ name }: Kind<unknown>): string => `${/^[aeio]/.test(name) ? "an" : "a"} ${name}`;
+
+/** Letters from which on a word can be told from others though a letter is wrong. */
+const LONG_ENOUGH = 3;
+
+/** The text with its one misspelt word put right, if only one meaning comes of that. */
+function slipOf<T>(kind: Kind<T>, text: string): string | undefined {
+  const found = [...text.matchAll(/[a-zμ]+/gi)].flatMap(({ 0: word, index }) => {
+    if (word.length < LONG_ENOUGH) return [];
+    return kind.words
+      .filter((other) => other.length >= LONG_ENOUGH && editDistance(word.toLowerCase(), other.toLowerCase()) === 1)
+      .map((other) => text.slice(0, index) + other + text.slice(index + word.length));
+  });
+  // "hors" is hours rather than hrs.
+  found.sort((a, b) => b.length - a.length);
+  const ways = found.flatMap((written) => kind.ways(written).map(({ value }) => ({ value, written })));
+  const meant = different(ways);
+  return meant.length === 1 ? meant[0]!.written : undefined;
+}

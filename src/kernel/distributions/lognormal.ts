@@ -1,0 +1,89 @@
+import { exp, expm1, log, log1p } from "../math/maths.js";
+import { inverseLogNormalSurvivalTail, logNormalSurvivalTail, normalQuantile } from "../math/special/distributions.js";
+import { withRecipe } from "../tasks/recipes.js";
+import type { Law } from "./law.js";
+import { requirePositive } from "./parameter.js";
+
+export interface Lognormal extends Law {
+  readonly kind: "lognormal";
+  /** Seconds; half last longer. */
+  readonly median: number;
+  /** Standard deviation of the logarithm. */
+  readonly sigma: number;
+  /** True if rare-event sampling should draw its longest values far more often (`favorTail`). */
+  readonly favorsTail?: boolean;
+}
+
+/**
+ * ln X is normal with standard deviation `sigma`; `mean` in seconds, so median = mean·e^(−sigma²/2).
+ * @throws RangeError when a parameter is not a finite number above zero.
+ */
+export function lognormal({ mean, sigma }: { readonly mean: number; readonly sigma: number }): Lognormal {
+  requirePositive("lognormal", "mean", mean);
+  requirePositive("lognormal", "sigma", sigma);
+  return lognormalWith(mean * exp((-sigma * sigma) / 2), sigma, mean);
+}
+
+/** A median and one upper percentile, in seconds: how people quote durations. */
+type Percentiles = { readonly p50: number; readonly p95: number } | { readonly p50: number; readonly p99: number };
+
+/**
+ * The lognormal law with the given median and 95th or 99th percentile, in seconds: sigma = ln(xₚ/x₅₀)/z(p).
+ * @throws RangeError unless 0 < p50 < the other percentile.
+ */
+export function lognormalFromQuantiles(given: Percentiles): Lognormal {
+  const { p50 } = given;
+  const [name, upper, probability] =
+    "p95" in given ? (["p95", given.p95, 0.95] as const) : (["p99", given.p99, 0.99] as const);
+  requirePositive("lognormal", "p50", p50);
+  requirePositive("lognormal", name, upper);
+  if (!(p50 < upper))
+    throw new RangeError(`lognormal: p50 (${p50}) must be below ${name} (${upper}); use a deterministic law instead`);
+  const sigma = log(upper / p50) / normalQuantile(probability);
+  return lognormalWith(p50, sigma, p50 * exp((sigma * sigma) / 2));
+}
+
+/**
+ * The lognormal law with a mean in seconds and a coefficient of variation: sigma² = ln(1 + cv²).
+ * @throws RangeError when a parameter is not a finite number above zero.
+ */
+export function lognormalFromMoments({ mean, cv }: { readonly mean: number; readonly cv: number }): Lognormal {
+  requirePositive("lognormal", "cv", cv);
+  return lognormal({ mean, sigma: Math.sqrt(log1p(cv * cv)) });
+}
+
+/**
+ * The same distribution, marked so that rare-event sampling favors its tail if it is lognormal with a standard deviation of more than twice
+ * its mean. That saves work with the preset repair times, but it can cost work in other models, so no other distribution is marked.
+ */
+export const favorTail = withRecipe("favorTail", (law: Law): Law => {
+  if (law.kind !== "lognormal" || law.variance <= 4 * law.mean * law.mean) return law;
+  if (!marked.has(law)) marked.set(law, { ...(law as Lognormal), favorsTail: true });
+  return marked.get(law)!;
+});
+
+/** The solver and the planner's caches tell distributions apart by identity, so each is marked once. */
+const marked = new WeakMap<Law, Lognormal>();
+
+const lognormalWith = withRecipe("lognormal", (median: number, sigma: number, mean: number): Lognormal => {
+  function cumulativeHazard(age: number): number {
+    if (age <= 0) return 0;
+    return age < Number.POSITIVE_INFINITY
+      ? -logNormalSurvivalTail(log(age / median) / sigma)
+      : Number.POSITIVE_INFINITY;
+  }
+  function inverseHazard(hazard: number): number {
+    return hazard > 0 ? median * exp(sigma * inverseLogNormalSurvivalTail(-hazard)) : 0;
+  }
+  return {
+    kind: "lognormal",
+    median,
+    sigma,
+    mean,
+    variance: mean * mean * expm1(sigma * sigma),
+    sample: (stream) => median * exp(sigma * stream.normal()),
+    cumulativeHazard,
+    inverseHazard,
+    residual: (age, stream) => Math.max(0, inverseHazard(cumulativeHazard(age) + stream.exponential()) - age),
+  };
+});

@@ -1,0 +1,40 @@
+import { exp, expm1, pow } from "../math/maths.js";
+import { lnGamma } from "../math/special/lnGamma.js";
+import { withRecipe } from "../tasks/recipes.js";
+import type { Law } from "./law.js";
+import { requirePositive } from "./parameter.js";
+
+export interface Weibull extends Law {
+  readonly kind: "weibull";
+  /** Below 1: wears in (infant mortality); 1: exponential; above 1: wears out. */
+  readonly shape: number;
+  /** Seconds; the age that a share 1/e outlives. */
+  readonly scale: number;
+}
+
+/**
+ * H(a) = (a/scale)^shape with mean = scale·Γ(1 + 1/shape). `mean` in seconds.
+ * variance/mean² = Γ(1 + 2/shape)/Γ(1 + 1/shape)² − 1.
+ * @throws RangeError when a parameter is not a finite number above zero.
+ */
+export const weibull = withRecipe(
+  "weibull",
+  ({ mean, shape }: { readonly mean: number; readonly shape: number }): Weibull => {
+    requirePositive("weibull", "mean", mean);
+    requirePositive("weibull", "shape", shape);
+    const scale = mean * exp(-lnGamma(1 + 1 / shape));
+    const cumulativeHazard = (age: number): number => pow(age / scale, shape);
+    const inverseHazard = (hazard: number): number => scale * pow(hazard, 1 / shape);
+    return {
+      kind: "weibull",
+      shape,
+      scale,
+      mean,
+      variance: mean * mean * expm1(lnGamma(1 + 2 / shape) - 2 * lnGamma(1 + 1 / shape)),
+      sample: (stream) => inverseHazard(stream.exponential()),
+      cumulativeHazard,
+      inverseHazard,
+      residual: (age, stream) => Math.max(0, inverseHazard(cumulativeHazard(age) + stream.exponential()) - age),
+    };
+  },
+);

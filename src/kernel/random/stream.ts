@@ -1,0 +1,137 @@
+import { exp } from "../math/maths.js";
+import { type int, unsigned } from "../portable.js";
+import {
+  EXPONENTIAL_DENSITY,
+  EXPONENTIAL_INNER,
+  EXPONENTIAL_SCALE,
+  EXPONENTIAL_TAIL,
+  NORMAL_DENSITY,
+  NORMAL_INNER,
+  NORMAL_SCALE,
+  NORMAL_TAIL,
+} from "./ziggurats.js";
+
+/** 2^-52. */
+const UNIFORM_STEP = 2.220446049250313e-16;
+/** The 24 bits left of the word that chose the layer, as a fraction. */
+const STEP = 5.9604644775390625e-8;
+const HALF_STEP = STEP / 2;
+
+/**
+ * A stream of random numbers: the sfc32 generator (Chris Doty-Humphrey, PractRand), 128 bits of state in four
+ * integers. The same seed gives the same numbers on every engine. Drawing allocates nothing: the plus before a call says
+ * that its result is a number, without which the compiler would put both ways of a draw on the heap.
+ */
+export class Stream {
+  private a: int = 0;
+  private b: int = 0;
+  private c: int = 0;
+  private counter: int = 0;
+  /** The second word of `pair`. */
+  private low: int = 0;
+
+  /** Starts the stream anew from 128 bits, given as four 32-bit integers. */
+  seed(a: int, b: int, c: int, d: int): void {
+    let counter = d | 0;
+    // Twelve times `uint32`, without a walk through memory.
+    for (let i = 0; i < 12; i++) {
+      const out = (a + b + counter) | 0;
+      counter = (counter + 1) | 0;
+      a = b ^ (b >>> 9);
+      b = (c + (c << 3)) | 0;
+      c = (((c << 21) | (c >>> 11)) + out) | 0;
+    }
+    this.a = a;
+    this.b = b;
+    this.c = c;
+    this.counter = counter;
+  }
+
+  /** Writes where the stream stands into four integers from `at` on. */
+  save(into: Int32Array, at: int): void {
+    into[at] = this.a;
+    into[at + 1] = this.b;
+    into[at + 2] = this.c;
+    into[at + 3] = this.counter;
+  }
+
+  /** Goes on from where a stream stood when it was saved. */
+  load(from: Int32Array, at: int): void {
+    this.a = from[at];
+    this.b = from[at + 1];
+    this.c = from[at + 2];
+    this.counter = from[at + 3];
+  }
+
+  /** An integer uniform on 0 … 2^32 - 1. */
+  uint32(): number {
+    const { b, c, counter } = this;
+    const out = (this.a + b + counter) | 0;
+    this.counter = (counter + 1) | 0;
+    this.a = b ^ (b >>> 9);
+    this.b = (c + (c << 3)) | 0;
+    this.c = (((c << 21) | (c >>> 11)) + out) | 0;
+    return unsigned(out);
+  }
+
+  /** Two of them as signed integers, without a walk through memory in between: gives the first, and leaves the second in `low`. */
+  private pair(): int {
+    const { b, c, counter } = this;
+    const high = (this.a + b + counter) | 0;
+    const nextB = (c + (c << 3)) | 0;
+    const nextC = (((c << 21) | (c >>> 11)) + high) | 0;
+    const low = ((b ^ (b >>> 9)) + nextB + counter + 1) | 0;
+    this.counter = (counter + 2) | 0;
+    this.a = nextB ^ (nextB >>> 9);
+    this.b = (nextC + (nextC << 3)) | 0;
+    this.c = (((nextC << 21) | (nextC >>> 11)) + low) | 0;
+    this.low = low;
+    return high;
+  }
+
+  /** Uniform on the open interval (0, 1): the odd multiples of 2^-53, symmetric about one half. */
+  uniform(): number {
+    const high: number = this.pair() >>> 6;
+    const low: number = this.low >>> 6;
+    return (high * 67108864 + low + 0.5) * UNIFORM_STEP;
+  }
+
+  /** Exponential with mean 1, always > 0. */
+  exponential(): number {
+    const high = unsigned(this.pair());
+    const { low } = this;
+    const i = low & 255;
+    const x = (high + ((low >>> 8) * STEP + HALF_STEP)) * EXPONENTIAL_SCALE[i];
+    return x < EXPONENTIAL_INNER[i] ? x : +this.exponentialOutside(i, x);
+  }
+
+  /** Normal with mean 0 and standard deviation 1. */
+  normal(): number {
+    const high: number = this.pair();
+    const { low } = this;
+    const i = low & 255;
+    const x = (high + ((low >>> 8) * STEP + HALF_STEP)) * NORMAL_SCALE[i];
+    return Math.abs(x) < NORMAL_INNER[i] ? x : +this.normalOutside(i, x);
+  }
+
+  /** The 1 % of draws that fall into the sliver of layer i along the density, or into the tail. */
+  private exponentialOutside(i: int, x: number): number {
+    if (i === 0) return EXPONENTIAL_TAIL + this.exponential();
+    const floor = EXPONENTIAL_DENSITY[i];
+    const y = floor + this.uniform() * (EXPONENTIAL_DENSITY[i + 1] - floor);
+    return y < exp(-x) ? x : this.exponential();
+  }
+
+  private normalOutside(i: int, x: number): number {
+    if (i === 0) {
+      // Marsaglia's tail: a shifted exponential, thinned.
+      for (;;) {
+        const beyond = this.exponential() / NORMAL_TAIL;
+        if (2 * this.exponential() > beyond * beyond) return x < 0 ? -NORMAL_TAIL - beyond : NORMAL_TAIL + beyond;
+      }
+    }
+    const floor = NORMAL_DENSITY[i];
+    const y = floor + this.uniform() * (NORMAL_DENSITY[i + 1] - floor);
+    return y < exp(-0.5 * x * x) ? x : this.normal();
+  }
+}

@@ -1,0 +1,127 @@
+import { exp, expm1, log } from "../../math/maths.js";
+import { logNormalSurvivalTail } from "../../math/special/distributions.js";
+import { lnGamma } from "../../math/special/lnGamma.js";
+import { compensatedSum as sum } from "../sum.js";
+
+/** A law that is the likeliest of its kind to have given some durations. */
+export interface FittedLaw {
+  readonly kind: "exponential" | "weibull" | "lognormal";
+  readonly mean: number;
+  /** Weibull's shape, the sigma of a lognormal law; 1 of the exponential. */
+  readonly shape: number;
+  readonly logLikelihood: number;
+  /** Kolmogorov's: the most by which the law and the durations differ in the share that is over by some time. */
+  readonly distance: number;
+  /** False where the right kind would be so far off in fewer than one case of twenty; null of too few durations. */
+  readonly fits: boolean | null;
+}
+
+/** Of fewer durations only the mean is told. */
+export const ENOUGH = 8;
+/** The distance times √n that 5 % of samples exceed where the law is fitted to them; its test finds that share by simulation. */
+const CRITICAL = { exponential: 1.08, weibull: 0.87, lognormal: 0.89 };
+/** The log-likelihood that a second parameter must gain: half of χ² with one degree of freedom at 95 %. */
+const GAIN = 1.92;
+const LN_ROOT_TWO_PI = 0.9189385332046728;
+
+/** A law as functions of the logarithm of a duration. */
+interface Curve extends Pick<FittedLaw, "kind" | "mean" | "shape"> {
+  logDensity(y: number): number;
+  logSurvival(y: number): number;
+}
+
+/**
+ * Laws by maximum likelihood, the best first; none without a duration that has ended.
+ * @param unfinished durations that were not over when they were last seen.
+ * @param step to which they are rounded, above 0: one of 0 counts as a quarter of it, and no law is blamed for the steps.
+ */
+export function fittedLaws(ended: readonly number[], unfinished: readonly number[], step: number): FittedLaw[] {
+  if (ended.length === 0) return [];
+  const over = ended.map((x) => log(x || step / 4));
+  const going = unfinished.filter((x) => x > 0).map(log);
+  const isEnough = ended.length >= ENOUGH;
+  const curves = [
+    { ...weibullOf(1, over, going), kind: "exponential" as const },
+    ...(isEnough && new Set(over).size > 1
+      ? [weibullOf(shapeOf(over, going), over, going), lognormalOf(over, going)]
+      : []),
+  ];
+  const merit = ({ kind, logLikelihood }: FittedLaw) => logLikelihood + (kind === "exponential" ? GAIN : 0);
+  return curves
+    .map(({ logDensity, logSurvival, ...law }) => {
+      const distance = distanceOf((x) => (x > 0 ? -expm1(logSurvival(log(x))) : 0), ended, unfinished, step);
+      const logLikelihood = sum(over.map(logDensity)) + sum(going.map(logSurvival));
+      const fits = isEnough ? distance * Math.sqrt(ended.length) <= CRITICAL[law.kind] : null;
+      return { ...law, logLikelihood, distance, fits };
+    })
+    .sort((a, b) => merit(b) - merit(a));
+}
+
+function weibullOf(shape: number, over: readonly number[], going: readonly number[]): Curve {
+  const logScale = log(sum([...over, ...going].map((y) => exp(shape * y))) / over.length) / shape;
+  const logSurvival = (y: number) => -exp(shape * (y - logScale));
+  return {
+    kind: "weibull",
+    mean: exp(logScale + lnGamma(1 + 1 / shape)),
+    shape,
+    logSurvival,
+    logDensity: (y) => log(shape) + shape * (y - logScale) - y + logSurvival(y),
+  };
+}
+
+/** Where the likelihood stops rising, by halving; no power of a duration in seconds overflows up to the largest shape. */
+function shapeOf(over: readonly number[], going: readonly number[]): number {
+  const all = [...over, ...going];
+  const centre = sum(over) / over.length;
+  let [low, high] = [0.05, 25];
+  while (high - low > 1e-6) {
+    const shape = (low + high) / 2;
+    const weights = all.map((y) => exp(shape * y));
+    if (1 / shape + centre > sum(weights.map((weight, i) => weight * all[i]!)) / sum(weights)) low = shape;
+    else high = shape;
+  }
+  return low;
+}
+
+/** What is unfinished counts with what the law so far expects of it, until that settles (expectation-maximisation). */
+function lognormalOf(over: readonly number[], going: readonly number[]): Curve {
+  const count = over.length + going.length;
+  const [total, squares] = [sum(over), sum(over.map((y) => y * y))];
+  const logBell = (z: number) => (-z * z) / 2 - LN_ROOT_TWO_PI;
+  let [mu, sigma] = [total / over.length, 1];
+  for (let round = 0; round < 500; round++) {
+    let [first, second] = [total, squares];
+    for (const y of going) {
+      const beyond = sigma * exp(logBell((y - mu) / sigma) - logNormalSurvivalTail((y - mu) / sigma));
+      first += mu + beyond;
+      second += mu * mu + sigma * sigma + beyond * (y + mu);
+    }
+    mu = first / count;
+    sigma = Math.min(5, Math.sqrt(Math.max(1e-4, second / count - mu * mu)));
+  }
+  return {
+    kind: "lognormal",
+    mean: exp(mu + (sigma * sigma) / 2),
+    shape: sigma,
+    logSurvival: (y) => logNormalSurvivalTail((y - mu) / sigma),
+    logDensity: (y) => logBell((y - mu) / sigma) - log(sigma) - y,
+  };
+}
+
+/** From Kaplan and Meier's curve, which is the plain share where nothing is unfinished. */
+function distanceOf(
+  overBy: (x: number) => number,
+  ended: readonly number[],
+  unfinished: readonly number[],
+  step: number,
+): number {
+  const all = [...ended.map((x) => ({ x, ends: true })), ...unfinished.map((x) => ({ x, ends: false }))];
+  let [over, distance] = [0, 0];
+  for (const [i, { x, ends }] of all.sort((a, b) => a.x - b.x).entries()) {
+    if (!ends) continue;
+    const before = over;
+    over += (1 - over) / (all.length - i);
+    distance = Math.max(distance, overBy(x - step / 2) - before, over - overBy(x + step / 2));
+  }
+  return distance;
+}

@@ -1,0 +1,67 @@
+import type { EventEmitter } from "node:events";
+import { createRequire } from "node:module";
+import { join } from "node:path";
+import type * as BullMQ from "bullmq";
+import { packageFolder } from "../../api/catalogue.js";
+import { type Address, QueueError } from "./address.js";
+
+/** Milliseconds of silence after which the server forgets a member with all its messages, and a member gives up the server. */
+export const LEASE = 5000;
+
+/** Bytes of a message at most. */
+export const LARGEST = 64 * 1024 * 1024;
+
+/** What is loaded so stays outside the bundle. */
+const load = createRequire(join(packageFolder, "package.json"));
+
+/** @throws QueueError */
+function bullmqWith(driver: Address["driver"]): typeof BullMQ {
+  try {
+    load.resolve(driver);
+    const bullmq: typeof BullMQ = load("bullmq");
+    if ("createPostgresRelayBackend" in bullmq) return bullmq;
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== "MODULE_NOT_FOUND") throw error;
+  }
+  const pinned = load("./package.json").devDependencies;
+  throw new QueueError(
+    `it takes two packages beside hasim: npm install bullmq@${pinned.bullmq} ${driver}@${pinned[driver]} (with -g if hasim was installed so)`,
+  );
+}
+
+/** A new member of BullMQ's relay: it has an inbox on the server for as long as it renews its lease. @throws QueueError */
+export function relayAt({ driver, url }: Address, name: string): BullMQ.Relay<object> {
+  const { Relay, createPostgresRelayBackend } = bullmqWith(driver);
+  // Its advice on versions and eviction is for those who keep jobs, and would come with each connection.
+  console.warn = () => {};
+  return new Relay<object>({
+    name,
+    namespace: "hasim",
+    leaseDuration: LEASE,
+    heartbeatInterval: LEASE / 5,
+    sweepInterval: LEASE / 2,
+    blockTimeout: LEASE / 5,
+    maxMessageSize: LARGEST,
+    ...(driver === "pg"
+      ? { connection: toPostgres(new URL(url)), backend: createPostgresRelayBackend as never }
+      : { connection: { url, connectTimeout: LEASE, commandTimeout: LEASE, retryStrategy: () => null } }),
+  });
+}
+
+function toPostgres(url: URL): object {
+  // Left in the URL, they would replace the option by which BullMQ finds its schema.
+  const options = url.searchParams.get("options") ?? "";
+  url.searchParams.delete("options");
+  return {
+    connectionString: url.href,
+    // No message is worth waiting for the disk.
+    options: `${options} -c synchronous_commit=off`,
+    schema: "hasim",
+    migrate: true,
+    max: 2,
+    connectionTimeoutMillis: LEASE,
+    query_timeout: LEASE,
+    // A connection that breaks while the schema is made fails its query, and must not end the program too.
+    onConnect: (client: EventEmitter) => client.on("error", () => {}),
+  };
+}

@@ -1,0 +1,139 @@
+import type { Architecture } from "../../architectures/architecture.js";
+import { FIVE_NINES } from "../../cluster/node/commonCauseSection.js";
+import { shareWorked } from "../../cluster/repair/repairsAtATime.js";
+import type { ClusterSpec, FailureModeSpec } from "../../cluster/spec.js";
+import { doesOneJob } from "../../cluster/traits.js";
+import { YEAR } from "../../input/units/duration.js";
+import { timesIn } from "../../objectives/byClass.js";
+import { shareAsked } from "../../objectives/verdict.js";
+import type { Scenario } from "../../scenario/scenario.js";
+import { priceNode } from "../../study/cost.js";
+import { describeHourlyPrice } from "../../study/outageCost.js";
+import { expectShortfall, tooFewRepaired } from "../capacity/kOfN.js";
+import { MAX_NODES } from "../question.js";
+
+/** Nodes of which some have to be up. */
+export interface NodePool {
+  /** The size of the pool without spares. */
+  readonly minNodes: number;
+  /** Nodes that have to be up for full service; undefined if that is a majority. Fractional where hosts are not full. */
+  readonly needed: number | undefined;
+  /** Nodes that carry all of the demand, where the service is degraded but up with fewer. */
+  readonly forFullLoad?: number | undefined;
+  /** True if a missing node takes down only its own services; false if it takes down everything. */
+  readonly failsInParts: boolean;
+  /** How many such pools are bought. */
+  readonly copies: number;
+}
+
+/** How many spares to evaluate. */
+export interface SpareRange {
+  /** The number that the queueing model expects to be best. */
+  readonly likely: number;
+  readonly max: number;
+}
+
+/** Spares to consider in any case: for a service, and for a job that stands still without one. */
+const USUAL = { service: 2, job: 4 };
+/** Of the recoveries that may miss the RTO, this fraction may do so for lack of a spare. */
+const RTO_ALLOWANCE = 0.25;
+
+/**
+ * Estimates how many spares a pool needs with the machine-repairman model (M/M/c//N): enough for the objectives, and as many as save more
+ * downtime than they cost. The range goes one step further. It only selects the candidates: each is then solved or simulated, and
+ * `findMoreSizes` continues the search if the estimate was too low.
+ */
+export function estimateSpares(scenario: Scenario, architecture: Architecture, pool: NodePool): SpareRange {
+  const { spec, objectives, downtimeCost, slaCredit } = scenario;
+  const { minNodes, forFullLoad, failsInParts, copies } = pool;
+  const { ratio, crews } = describeRepairs(spec);
+  const needed = (nodes: number): number => pool.needed ?? Math.floor(nodes / 2) + 1;
+  const down = (nodes: number): number =>
+    (failsInParts ? expectShortfall : tooFewRepaired)(nodes, needed(nodes), ratio, crews);
+  const best = (loss: (nodes: number) => number): number =>
+    minimizeOverSpares(loss, minNodes, Math.max(minNodes, forFullLoad ?? 0), ratio);
+
+  const { availability = 0, degraded = 1 } = objectives;
+  // Nothing is up all of the time.
+  const allowed = availability === 1 ? FIVE_NINES : 1 - availability;
+  const tooDegraded = (nodes: number): number =>
+    degraded === 1 || forFullLoad === undefined
+      ? 0
+      : beyond(tooFewRepaired(nodes, forFullLoad, ratio, crews), degraded);
+  const forDowntime = (limit: number): number => best((nodes) => beyond(down(nodes), limit) + tooDegraded(nodes));
+
+  // A failure finds no spare if the other nodes alone are too few.
+  const waits = allowWaits(scenario, failsInParts ? 1 : needed(minNodes));
+  const forRto = waits < 1 ? best((nodes) => beyond(tooFewRepaired(nodes - 1, needed(nodes), ratio, crews), waits)) : 0;
+
+  const yearlyPrice = YEAR * maxDowntimePrice(scenario);
+  const sparePrice = copies * priceNode(scenario);
+  const forMoney = best((nodes) => (nodes - minNodes) * sparePrice + down(nodes) * yearlyPrice);
+
+  const forUptime = Math.max(forDowntime(allowed), forMoney);
+  const likely = Math.max(forUptime, forRto);
+  if (doesOneJob(architecture)) return { likely, max: Math.max(USUAL.job, likely + 2) };
+  // What a higher price of downtime would buy is part of the answer.
+  const ifPriced = downtimeCost || slaCredit ? forDowntime(Math.min(allowed, FIVE_NINES)) : 0;
+  const step = pool.needed === undefined ? 2 : 1;
+  return { likely, max: Math.max(USUAL.service, forRto, Math.max(forUptime, ifPriced) + step) };
+}
+
+const beyond = (down: number, allowed: number): number => Math.max(0, down - allowed);
+
+/** A loss that is smaller by less than a thousandth is no reason for another spare. */
+const IMPROVEMENT = 0.999;
+
+/**
+ * Finds the number of spares with the least loss. While spares are fewer than the nodes in repair, one more hardly helps, so the search
+ * goes on to six standard deviations above that number, and then for as long as the loss keeps falling.
+ * @param fullSize the nodes that carry all of the demand; at least `minNodes`.
+ */
+function minimizeOverSpares(
+  loss: (nodes: number) => number,
+  minNodes: number,
+  fullSize: number,
+  ratio: number,
+): number {
+  const inRepair = fullSize * ratio;
+  const atLeast = fullSize - minNodes + inRepair + 6 * Math.sqrt(inRepair);
+  let best = 0;
+  let least = loss(minNodes);
+  for (let spares = 1; least > 0 && spares <= Math.max(best, atLeast) + 2 && minNodes + spares <= MAX_NODES; spares++) {
+    const next = loss(minNodes + spares);
+    if (next < IMPROVEMENT * least) [best, least] = [spares, next];
+  }
+  return best;
+}
+
+/** The highest price of a second of downtime, at any hour and however long the outage has lasted. */
+function maxDowntimePrice(scenario: Scenario): number {
+  const { perSecond = 0, later = [] } = scenario.downtimeCost ?? {};
+  return Math.max(perSecond * (describeHourlyPrice(scenario)?.peakFactor ?? 1), later.at(-1)?.perSecond ?? 0);
+}
+
+/** The share of node failures that may find no spare within the RTO; 1 if it does not limit them. */
+function allowWaits({ spec, objectives: { rto, compliance } }: Scenario, nodesPerService: number): number {
+  const seconds = timesIn(rto).find(({ of = "node" }) => of === "node")?.seconds;
+  const modes = spec.classes[0]?.modes ?? [];
+  // Of exponential repairs, 5% take more than three times the mean.
+  if (seconds === undefined || modes.every((mode) => 3 * meanRepair(spec, mode) < seconds)) return 1;
+  const failuresPerYear = nodesPerService * modes.reduce((sum, { life }) => sum + YEAR / life.mean, 0);
+  const chances = typeof compliance === "number" ? 1 : Math.max(1, failuresPerYear);
+  return Math.max(FIVE_NINES, (RTO_ALLOWANCE * (1 - shareAsked(compliance))) / chances);
+}
+
+/** Mean seconds from the start of a repair to its end, nights and weekends included. */
+function meanRepair({ workingHours }: ClusterSpec, { repair, needsCrew, aroundTheClock }: FailureModeSpec): number {
+  return workingHours && needsCrew && !aroundTheClock ? repair.mean / shareWorked(workingHours) : repair.mean;
+}
+
+/** A node's mean time to repair over its mean time to failure, and how many nodes are repaired at a time. */
+function describeRepairs(spec: ClusterSpec): { readonly ratio: number; readonly crews: number } {
+  const modes = spec.classes[0]?.modes ?? [];
+  const ratio = modes.reduce((sum, mode) => {
+    const { count, need } = mode.parts;
+    return sum + ((need === count ? count : 1) * meanRepair(spec, mode)) / mode.life.mean;
+  }, 0);
+  return { ratio, crews: modes.some(({ needsCrew }) => needsCrew) ? spec.crews : Number.POSITIVE_INFINITY };
+}

@@ -1,0 +1,54 @@
+import type { Traits } from "../../../cluster/traits.js";
+import { requiresSafeguard } from "../../../scenario/prices/safeguardsSchema.js";
+import type { Document } from "../../document.js";
+import type { Asked } from "../../question.js";
+import { findRequiredSafeguards } from "../../safeguards/policy.js";
+import { AS_IT_IS, type Varied, type Way } from "./way.js";
+
+export const whoDecides: Varied = {
+  varies: "who decides when nodes or sites do not hear each other: a witness, a third site, fencing, a person",
+  costs: "`witness`",
+  keptBy: "`sites.third`, `constraints.automaticSiteFailover`",
+};
+
+interface Rack {
+  readonly name: string;
+  readonly nodes: number;
+}
+
+/**
+ * Who decides between two nodes that do not hear each other, where a network is said to fail and nobody is said to decide. Nodes are
+ * spread over the racks there are. Of two sites a person decides which one is lost, or a vote at a third one.
+ */
+export function arbiters(asked: Asked, design: Traits, nodes: number): readonly Way[] {
+  const { document, needs } = asked;
+  const { third } = needs.sites ?? {};
+  const { automaticSiteFailover, cloud } = needs.constraints ?? {};
+  if (design.secondSite && third && automaticSiteFailover !== false) {
+    const recovery = { ...(document.recovery as Document | undefined), declare: "automatic", thirdSite: true };
+    return [AS_IT_IS, { words: "a vote at a third site", changes: { recovery } }];
+  }
+  const alone = { network: undefined, quorum: undefined, fencing: undefined };
+  if (nodes === 1) return [{ words: null, changes: alone }];
+  if (document.network === undefined) return [AS_IT_IS];
+  const network = spread(document.network as Document, nodes);
+  const isOpen = document.quorum === undefined && document.fencing === undefined;
+  if (!isOpen || nodes !== 2) return [{ words: null, changes: { network } }];
+  const witness = { policy: "majority", witness: { kind: cloud === false ? "node" : "cloud" } };
+  const mustDecide = requiresSafeguard(findRequiredSafeguards(asked), "fencing");
+  return [
+    ...(mustDecide ? [] : [{ words: null, changes: { network } }]),
+    ...(third === false ? [] : [{ words: "a witness", changes: { network, quorum: witness } }]),
+    ...(mustDecide && design.majorityDecides ? [] : [{ words: "fencing", changes: { network, fencing: {} } }]),
+  ];
+}
+
+/** The network with as many nodes as there are, as evenly over its racks as they go. */
+function spread(network: Document, nodes: number): Document {
+  const racks = network.racks as readonly Rack[] | undefined;
+  const filled = racks?.map((rack, i) => ({
+    ...rack,
+    nodes: Math.floor((nodes + racks.length - 1 - i) / racks.length),
+  }));
+  return filled ? { ...network, racks: filled } : network;
+}

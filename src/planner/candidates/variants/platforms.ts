@@ -1,0 +1,36 @@
+import type { Traits } from "../../../cluster/traits.js";
+import { PLATFORMS, type Platform, platformNamed } from "../../../platforms/registry.js";
+import type { Document } from "../../document.js";
+import type { Asked } from "../../question.js";
+import { AS_IT_IS, type Varied, type Way } from "./way.js";
+
+export const onWhichPlatform: Varied = {
+  varies: "the cluster software, among those named",
+  costs: "`clusterLicence`",
+  keptBy: "`constraints.platforms`",
+};
+
+const ALL = Object.keys(PLATFORMS) as Platform[];
+
+const runs = (name: Platform, design: Traits): boolean => platformNamed(name).runs.some((trait) => design[trait]);
+
+/** The platforms that the needs name and that run a design; undefined where none are named, or where it takes none. */
+export function platformsFor({ needs }: Asked, design: Traits): readonly Platform[] | undefined {
+  if (!ALL.some((name) => runs(name, design))) return undefined;
+  return needs.constraints?.platforms?.filter((name) => runs(name, design));
+}
+
+/** May every node of a service that keeps data write, as one of the platforms named lets it? */
+export const writesEverywhere = (asked: Asked, design: Traits): boolean =>
+  platformsFor(asked, design)?.some((name) => platformNamed(name).writtenEverywhere) ?? false;
+
+/** The software that a design fails over with: as the scenario has it, or each of those that the needs name. */
+export function platforms(asked: Asked, design: Traits): readonly Way[] {
+  const written = asked.document.platform as Document | undefined;
+  return (
+    platformsFor(asked, design)?.map((name) => ({
+      words: `on ${name}`,
+      changes: { platform: written?.name === name ? written : { name } },
+    })) ?? [AS_IT_IS]
+  );
+}

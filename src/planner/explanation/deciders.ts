@@ -1,0 +1,151 @@
+import { duration, sum } from "../../input/format/numbers.js";
+import { phrase } from "../../input/format/said.js";
+import { formatDuration } from "../../input/units/duration.js";
+import { times } from "../../kernel/statistics/estimates.js";
+import { YEAR } from "../../solvers/simulation/observers/observation.js";
+import type { Candidate } from "../candidates/candidates.js";
+import { nameBeside, nameOf } from "../candidates/names.js";
+import { cheapest, type Market, priced, withBestPractices } from "../candidates/search.js";
+import { withPractices } from "../environment/variants.js";
+import { type Judgement, judge, stated, type Terms, without } from "../evaluation/judge.js";
+import { cautious, secondsDown } from "../evaluation/measure.js";
+import type { Decider } from "../planResult.js";
+import { label } from "../sensitivity/relax.js";
+import { tied } from "./judged.js";
+
+/**
+ * What makes the advice what it is: each objective, or the price of downtime, without which something else would be advised; and
+ * what a setting is good for. Where no single one does, the cheapest of the others, with all that it misses.
+ */
+export function decidersOf(market: Market, chosen: Judgement, terms: Terms): Decider[] {
+  const single = stated(terms).flatMap((objective): Decider[] => {
+    const other = cheapest(market, without(terms, objective), "thorough")?.candidate;
+    return other && other.id !== chosen.candidate.id ? [missing(market, chosen, other, terms, objective)] : [];
+  });
+  const found = [...single, ...prices(market, chosen, terms)];
+  const { plain } = chosen.candidate;
+  return [
+    // What was set is told first, and by what it is good for.
+    ...(plain ? whatWasSet(market, chosen, terms) : []),
+    ...(found.length > 0
+      ? found.filter(({ instead }) => !plain || instead !== plain.id)
+      : together(market, chosen, terms)),
+    ...(plain ? [] : setting(market, chosen)),
+    ...worseThough(market, chosen, terms),
+  ];
+}
+
+/**
+ * More nodes that are down longer, even those that are down least: what they wait for. Only where downtime has a price or a limit, so
+ * that somebody would ask.
+ */
+function worseThough({ candidates, gauge }: Market, { candidate, measured }: Judgement, terms: Terms): Decider[] {
+  if (terms.downtimeCost === 0 && !terms.slaCredit && terms.objectives.availability === undefined) return [];
+  const down = (one: Candidate) => secondsDown(gauge.measure(one));
+  // In an environment, the table of measures says what another node does.
+  if (candidate.exposure) return [];
+  const larger = candidates
+    .filter(({ nodes, settings, strategy }) => nodes > candidate.nodes && settings === null && strategy === "ha")
+    .reduce<Candidate | null>((best, one) => (best && down(best) <= down(one) ? best : one), null);
+  if (!larger || gauge.measure(larger).unavailability.low <= measured.unavailability.high) return [];
+  const worse = gauge.measure(larger);
+  const phases = Object.entries(worse.phases).map(([phase, { mean }]) => ({ phase, lasts: mean ?? 0 }));
+  const { phase, lasts } = phases.reduce((most, one) => (one.lasts > most.lasts ? one : most));
+  const of = (seconds: number) => formatDuration(seconds);
+  const text = `${nameOf(larger)} is down longer, ${of(secondsDown(worse))} a year instead of ${of(secondsDown(measured))}: ${of(lasts)} of it in ${phase === "planned" ? "planned work" : phrase(phase)}`;
+  return [{ decides: phase, instead: larger.id, text }];
+}
+
+function missing(
+  market: Market,
+  chosen: Judgement,
+  other: Candidate,
+  terms: Terms,
+  objective: ReturnType<typeof stated>[number],
+): Decider {
+  const { misses } = judge(market.gauge, other, terms, "thorough");
+  const why = misses.map(({ text }) => text).join("; ");
+  const text = `${label(objective)} decides: ${nameBeside(other, chosen.candidate)} ${saves(market, chosen, other, terms)} and does all else that is asked, but ${why}`;
+  return { decides: objective, instead: other.id, text };
+}
+
+function saves(market: Market, { candidate }: Judgement, other: Candidate, terms: Terms): string {
+  const of = (one: Candidate) => cautious(priced(market, one, terms).total);
+  const less = of(candidate) - of(other);
+  return less > 0 ? `costs ${sum(less, candidate.scenario.prices.currency)} a year less` : "costs no more";
+}
+
+/** Where the objectives alone would be met for less: the price of downtime decides, or what customers are paid back. */
+const prices = (market: Market, chosen: Judgement, terms: Terms): Decider[] => [
+  ...(terms.downtimeCost > 0 ? price(market, chosen, terms, "downtimeCost", { ...terms, downtimeCost: 0 }) : []),
+  ...(terms.slaCredit ? price(market, chosen, terms, "slaCredit", { ...terms, slaCredit: false }) : []),
+];
+
+/** @param unpriced the terms without this price. */
+function price(
+  market: Market,
+  chosen: Judgement,
+  terms: Terms,
+  decides: "downtimeCost" | "slaCredit",
+  unpriced: Terms,
+): Decider[] {
+  const { candidate, measured } = chosen;
+  const free = cheapest(market, unpriced, "thorough");
+  if (!free || free.candidate.id === candidate.id) return [];
+  const { currency } = candidate.scenario.prices;
+  const longer = secondsDown(free.measured) - secondsDown(measured);
+  const total = (one: Candidate, under: Terms) => cautious(priced(market, one, under).total);
+  const costs = (one: Candidate) => total(one, terms) - total(one, unpriced);
+  const saved = sum(costs(free.candidate) - costs(candidate), currency);
+  const dearer = sum(candidate.infrastructure - free.candidate.infrastructure, currency);
+  const down = duration(times({ mean: longer, low: longer, high: longer, level: 1 }, 1));
+  const worth = decides === "slaCredit" ? `for which customers are paid back ${saved} more` : `which costs ${saved}`;
+  const verdict = tied(market, chosen, free, terms) ? "the money is about even" : "the money decides";
+  const text = `${verdict}: ${nameBeside(free.candidate, candidate)} would meet the objectives too, but is down ${down} a year longer, ${worth}; this costs ${dearer} a year more to have`;
+  return [{ decides, instead: free.candidate.id, text }];
+}
+
+/** Two objectives or more are each enough to exclude what costs less: the design that comes nearest, with all that it misses. */
+function together(market: Market, chosen: Judgement, terms: Terms): Decider[] {
+  const total = (one: Candidate) => cautious(priced(market, one, terms).total);
+  const own = total(chosen.candidate);
+  const cheaper = withBestPractices(market, terms).filter((one) => one.infrastructure < own && total(one) < own);
+  cheaper.sort((a, b) => total(a) - total(b));
+  const other = cheaper.find(({ architecture }) => architecture === cheaper.at(-1)!.architecture);
+  if (!other) return [{ decides: "cost", instead: null, text: "nothing considered costs less in total" }];
+  const { misses } = judge(market.gauge, other, terms, "thorough");
+  const why = misses.map(({ text }) => text).join("; ");
+  const text = `${nameOf(other)} ${saves(market, chosen, other, terms)}, but ${why}`;
+  return [{ decides: misses[0]!.objective, instead: other.id, text }];
+}
+
+/** What was set on a purchase is good for: what that misses as one would have it anyway, or what its outages cost. */
+function whatWasSet(market: Market, { candidate }: Judgement, terms: Terms): Decider[] {
+  const { plain, set, infrastructure, scenario } = candidate;
+  const { misses } = judge(market.gauge, plain!, terms, "thorough");
+  const { currency } = scenario.prices;
+  const more = infrastructure - plain!.infrastructure;
+  const price = more < 1 ? "costs nothing" : `costs ${sum(more, currency)} a year`;
+  const less = cautious(priced(market, plain!, terms).total) - cautious(priced(market, candidate, terms).total);
+  const without =
+    misses.length > 0 ? misses.map(({ text }) => text).join("; ") : `it comes to ${sum(less, currency)} a year more`;
+  return [{ decides: "settings", instead: plain!.id, text: `${set!.words} ${price}; without, ${without}` }];
+}
+
+/** What a setting is good for: the same purchase without it, where there is one. */
+function setting({ candidates, gauge }: Market, { candidate, measured }: Judgement): Decider[] {
+  const { architecture, nodes, repairContract, settings } = candidate;
+  const alike = candidates.filter(
+    (one) => one.architecture === architecture && one.nodes === nodes && one.repairContract === repairContract,
+  );
+  const cluster = alike.find((one) => one.settings === null);
+  // The table of measures says what spreading the nodes is good for.
+  if (settings === null || !cluster || candidate.isSpread) return [];
+  const plain = withPractices(cluster, candidate.practices);
+  const other = gauge.measure(plain);
+  const down = (one: typeof measured) => duration(times(one.unavailability, YEAR));
+  const splits = other.splits.mean ?? 0;
+  const both = splits > 0.001 ? `, and two nodes write at once ${splits.toPrecision(2)} times a year` : "";
+  const text = `with ${settings} it is down ${down(measured)} a year; without, ${down(other)}${both}`;
+  return [{ decides: "settings", instead: plain.id, text }];
+}

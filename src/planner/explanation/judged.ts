@@ -1,0 +1,98 @@
+import { duration, sum } from "../../input/format/numbers.js";
+import { plus, times } from "../../kernel/statistics/estimates.js";
+import { YEAR } from "../../solvers/simulation/observers/observation.js";
+import type { Candidate } from "../candidates/candidates.js";
+import { type Market, priced } from "../candidates/search.js";
+import { priceEnvironment } from "../environment/variants.js";
+import { type Judgement, priceOf, type Terms } from "../evaluation/judge.js";
+import { addSimulatedInterval, cautious } from "../evaluation/measure.js";
+import type { CandidateName, Judged } from "../planResult.js";
+
+const TIE = "a tie: what it costs in total cannot be told from the advice";
+
+/** No price is known to a hundredth: what differs by less is the same. */
+const SAME = 1.01;
+
+/** Can what a candidate costs in total not be told from what the advice does, nor its downtime, where that has no price? */
+export const tied = (market: Market, chosen: Judgement, other: Judgement, terms: Terms): boolean =>
+  costsTheSame(market, chosen, other, terms) && (hasPrice(terms) || isAsUp(chosen, other));
+
+const costsTheSame = (market: Market, chosen: Judgement, other: Judgement, terms: Terms): boolean =>
+  priced(market, other.candidate, terms).total.low <=
+  SAME * priced(market, chosen.candidate, terms).total.high - (SAME - 1) * priceEnvironment(chosen.candidate, terms);
+
+const hasPrice = ({ downtimeCost, slaCredit }: Terms): boolean => downtimeCost > 0 || slaCredit;
+
+const isAsUp = (chosen: Judgement, other: Judgement): boolean =>
+  other.measured.unavailability.low <= SAME * chosen.measured.unavailability.high;
+
+/** All that is told of a candidate, beside the advice where there is one. */
+export function judgedOf(market: Market, judgement: Judgement, chosen: Judgement | null, terms: Terms): Judged {
+  const { candidate, feasible, unclear, misses, found } = judgement;
+  const measured = addSimulatedInterval(judgement.measured);
+  const { infrastructure, outage, credits, dataLoss, total } = priceOf(candidate, measured, terms);
+  const isTied = chosen !== null && tied(market, chosen, judgement, terms);
+  const lost =
+    feasible && chosen && chosen !== judgement ? [isTied ? TIE : dearer(market, judgement, chosen, terms)] : [];
+  return {
+    ...named(candidate),
+    strategy: candidate.strategy,
+    feasible,
+    unclear,
+    why: [...misses.map(({ text }) => text), ...lost],
+    infrastructure,
+    outageCost: terms.downtimeCost > 0 ? outage : null,
+    credits,
+    dataLossCost: dataLoss,
+    total,
+    unavailability: measured.unavailability,
+    downtimePerYear: times(measured.unavailability, YEAR),
+    method: measured.method,
+    underLoad: candidate.underLoad,
+    rto: found.rto?.verdict ?? null,
+    rpo: found.rpo?.verdict ?? null,
+    kept: found.rto?.kept ?? null,
+    badYear: feasible ? badYearOf(market, candidate, terms, chosen === judgement ? 1 : 0) : null,
+    safeguards: candidate.safeguards,
+    warnings: measured.warnings,
+  };
+}
+
+/** Of the advice more years are seen than of the others. */
+function badYearOf({ gauge }: Market, candidate: Candidate, terms: Terms, look: number): Judged["badYear"] {
+  const seen = gauge.badYear(candidate, look);
+  if (!seen) return null;
+  const { down, cost, years } = seen;
+  const outageCost = terms.downtimeCost > 0 || terms.slaCredit ? cost : null;
+  return {
+    downtime: down,
+    outageCost,
+    total: outageCost && plus(outageCost, candidate.infrastructure),
+    simulatedYears: years,
+  };
+}
+
+/** What speaks against one that does all that is asked. */
+function dearer(market: Market, judgement: Judgement, chosen: Judgement, terms: Terms): string {
+  const { candidate, measured } = judgement;
+  if (costsTheSame(market, chosen, judgement, terms)) {
+    const down = ({ unavailability }: typeof measured) => duration(times(unavailability, YEAR));
+    return `costs the same and is down ${down(measured)} a year, the advice ${down(chosen.measured)}`;
+  }
+  const more =
+    cautious(priced(market, candidate, terms).total) - cautious(priced(market, chosen.candidate, terms).total);
+  return `costs ${sum(more, candidate.scenario.prices.currency)} a year more`;
+}
+
+/** The name alone of what could be bought. */
+export function named({
+  id,
+  architecture,
+  nodes,
+  repairContract,
+  copies,
+  settings,
+  practices,
+}: CandidateName): CandidateName {
+  return { id, architecture, nodes, repairContract, settings, copies, ...(practices && { practices }) };
+}

@@ -1,0 +1,72 @@
+import { count } from "../../input/format/numbers.js";
+import { exactly } from "../../kernel/statistics/estimates.js";
+import { requiresSafeguard } from "../../scenario/prices/safeguardsSchema.js";
+import type { Candidate } from "../candidates/candidates.js";
+import { kindsAsked } from "../candidates/variants/places.js";
+import type { Judgement } from "../evaluation/judge.js";
+import type { Search } from "../planResult.js";
+import type { Asked } from "../question.js";
+
+/** Where the chain of the advice is too large. */
+export const NO_LEVERS = "what moves the downtime of the advice is not told: too many states to solve";
+
+/** How the shortlist came about; nothing where all were few enough. */
+export function searchNotes(search: Search | null): string[] {
+  if (!search) return [];
+  const { candidates, excluded, untold, confidence, years } = search;
+  const sure = `${Math.round(100 * confidence)} %`;
+  return [
+    `a race over ${count(exactly(years))} simulated years excluded ${excluded} of ${candidates} candidates; that none of them is better, and the verdicts on those shown, hold together with a confidence of ${sure}`,
+    ...(untold > 0 ? [`${untold} more could not be told from the best, and were not looked at closely`] : []),
+    "the figures shown do not come from the race: they are solved, or simulated with fresh seeds; what would change the advice was looked for among those shown, and not in how often things fail or how long repairs take",
+  ];
+}
+
+/** Of so many candidates that were left out for their price alone. */
+export const dearerNotes = (left: number): string[] =>
+  left === 0
+    ? []
+    : [
+        `not looked at: ${left} more, dearer to have than the advice is in total; what would change the advice was looked for among those shown (--thorough looks at all)`,
+      ];
+
+/** Where the search for more nodes ended, which matters where nothing was found; null where their number was given. */
+export function searchEnd({ question, base }: Asked, candidates: readonly Candidate[]): string | null {
+  const most = Math.max(0, ...candidates.map(({ scenario }) => scenario.spec.nodes));
+  if (question.overrides?.nodes !== undefined || most < 2) return null;
+  const { crews } = base.spec;
+  const repaired = crews < most ? ` and waits for ${crews === 1 ? "the only crew" : `one of ${crews} crews`}` : "";
+  return `no more than ${most} nodes were considered: one step beyond the number that is enough, or comes nearest, where each fails by itself${repaired} (--nodes asks for others)`;
+}
+
+/** What to know of the question and of the figures. */
+export function notesOf({ notes, services, base, document, needs }: Asked, judgements: readonly Judgement[]): string[] {
+  const approximated = judgements.some(({ measured }) => measured.approximated);
+  return [
+    ...notes,
+    ...(approximated
+      ? [
+          "availability is solved with exponential laws of the same means in place of those that are not; that of the advice is checked against a simulation",
+        ]
+      : []),
+    ...(!document.sites && kindsAsked(base.objectives).length > 1
+      ? ["lines and votes between the zones of one region have no price here"]
+      : []),
+    ...(needs.data?.size !== undefined && base.assumptions.some(({ what }) => what === "backup.restore")
+      ? ["how long a restore takes is assumed, and does not follow from the size of the data (--restore-rate)"]
+      : []),
+    ...(document.repair !== undefined && judgements.some(({ candidate }) => candidate.repairContract)
+      ? ["a repair takes as long as the scenario says (repair:), whichever contract is paid for"]
+      : []),
+    ...(services > 1 ? ["downtime and objectives are those of each service; money is for all of them"] : []),
+    ...(base.downtimeCost || base.slaCredit
+      ? []
+      : ["downtime has no price here, so it does not weigh in the cost (--downtime-cost)"]),
+    ...(base.state === "stateful" &&
+    !base.spec.storage &&
+    !base.spec.replication &&
+    !requiresSafeguard(judgements[0]?.candidate.scenario.needs?.safeguards, "storage")
+      ? ["a standby is taken to reach the same data; that storage does not fail in this model"]
+      : []),
+  ];
+}

@@ -1,0 +1,37 @@
+import type { Market } from "../candidates/search.js";
+import type { Judgement, Terms } from "../evaluation/judge.js";
+import type { Flip } from "../planResult.js";
+import { availabilityFlips } from "./availability.js";
+import { downtimePriceFlips } from "./downtimePrice.js";
+import { machinePriceFlips } from "./machinePrice.js";
+import { modelFlips } from "./model.js";
+import { recoveryTimeFlips } from "./recoveryTime.js";
+
+/**
+ * What would change the advice: found by search, and confirmed by choosing again on both sides, with the judge that chose.
+ * @param ofModel whether to move what the cluster itself is like: each step solves every candidate anew.
+ * @param looking told before each kind of it, as that may take long.
+ */
+export function flipsOf(
+  market: Market,
+  chosen: Judgement,
+  others: readonly Judgement[],
+  terms: Terms,
+  ofModel: boolean,
+  looking: (part: number, of: number) => void = () => {},
+): Flip[] {
+  const { candidate } = chosen;
+  const kinds = [
+    () => downtimePriceFlips(market, candidate, terms),
+    () => availabilityFlips(market, chosen, terms),
+    () => machinePriceFlips(market, candidate, terms),
+    () => recoveryTimeFlips(market, candidate, terms),
+    () => (ofModel ? modelFlips(market, [chosen, ...others], terms) : []),
+  ];
+  return kinds
+    .flatMap((find, i) => {
+      looking(i, kinds.length);
+      return find();
+    })
+    .filter((flip) => flip !== null);
+}

@@ -1,0 +1,43 @@
+import { sum } from "../../input/format/numbers.js";
+import { machineOf, paidForMachines } from "../../study/cost.js";
+import type { Candidate } from "../candidates/candidates.js";
+import { cheapest, insteadText, type Market, shortest } from "../candidates/search.js";
+import type { Terms } from "../evaluation/judge.js";
+import type { Flip } from "../planResult.js";
+
+/** Nobody is wrong about a price by more. */
+const FURTHEST = 10;
+
+/** Where one may buy machines or rent them: the price of one at which the other way, or fewer of them, costs less. */
+export function machinePriceFlips(market: Market, chosen: Candidate, terms: Terms): (Flip | null)[] {
+  const lists = new Set(market.candidates.map(({ scenario }) => scenario.prices.name));
+  return lists.size === 1 ? [] : [...lists].map((list) => flipOf(list, market, chosen, terms));
+}
+
+/** What was chosen loses when its own machines are dearer, or those of another list cheaper. */
+function flipOf(list: string, market: Market, chosen: Candidate, terms: Terms): Flip | null {
+  const isOwn = list === chosen.scenario.prices.name;
+  const priceAt = (factor: number) => (isOwn ? factor : 1 / factor);
+  const advisedAt = (factor: number) => cheapest(repriced(market, list, priceAt(factor)), terms, "thorough")?.candidate;
+  const found = shortest((factor) => advisedAt(factor)?.id !== chosen.id, 1, FURTHEST);
+  if (!found) return null;
+  const { prices } = market.candidates.find(({ scenario }) => scenario.prices.name === list)!.scenario;
+  const machine = machineOf(prices);
+  const { amount, unit } = prices.items[machine]!;
+  const value = amount * priceAt(found.below ?? 1);
+  const costs = `${sum(value, prices.currency)}${unit === "money/year" ? " a year" : ""}`;
+  const to = advisedAt(found.at);
+  const text = `${machine === "server" ? "a server" : "an instance"} costs ${isOwn ? "more" : "less"} than ${costs}: then ${insteadText(market, to, chosen)}`;
+  const direction = isOwn ? "above" : "below";
+  return { input: `${machine}Price`, direction, value, surelyAt: amount * priceAt(found.at), to: to?.id ?? null, text };
+}
+
+/** The market with the machines of one price list so many times as dear. */
+function repriced({ candidates, gauge }: Market, list: string, factor: number): Market {
+  const changed = candidates.map((one) => {
+    if (one.scenario.prices.name !== list) return one;
+    const more = (factor - 1) * one.copies * paidForMachines(one.scenario, one.design);
+    return { ...one, infrastructure: one.infrastructure + more };
+  });
+  return { candidates: changed, gauge };
+}

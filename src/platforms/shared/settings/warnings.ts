@@ -1,0 +1,158 @@
+import type { Warning } from "../../../cluster/section.js";
+import { type FaultKind, isSilent } from "../../protocol.js";
+import { type Platform, platformNamed } from "../../registry.js";
+import type { ClientsSettings, HasClients } from "../clients/clientsSettings.js";
+import { explainUnusedSetting } from "../clients/unusedSettings.js";
+import { selectClientsWay } from "../clients/withClients.js";
+import { isOfDisk } from "../incident/disk.js";
+
+/** A platform with its complete settings, and the dotted paths of those that the user gave. */
+interface Configured {
+  readonly name: Platform;
+  readonly settings: object;
+  readonly given: readonly string[];
+}
+
+/** Code of the warning that a given setting does not change the result. */
+export const WITHOUT_EFFECT = "setting-without-effect";
+
+/** Warns of each client setting that the user gave and that has no effect on any of `faults`. */
+export function warnOfUnusedClientSettings(
+  { name, settings, given }: Configured,
+  faults: readonly FaultKind[],
+): Warning[] {
+  const { clients = {} } = settings as HasClients;
+  return (Object.keys(clients) as (keyof ClientsSettings)[]).flatMap((setting) => {
+    if (!given.includes(`clients.${setting}`)) return [];
+    const reasons = faults.map((fault) =>
+      explainUnusedSetting(setting, clients, selectClientsWay(platformNamed(name), settings, fault), isSilent(fault)),
+    );
+    if (reasons.length === 0 || reasons.includes(undefined)) return [];
+    const text = `clients.${setting} has no effect on ${faults.join(" or ")}: ${reasons.at(-1)}`;
+    return [{ code: WITHOUT_EFFECT, text }];
+  });
+}
+
+/** The defaults of the client settings that the user changed and that apply to `fault`; undefined where there is no default. */
+export function listClientDefaults(configured: Configured, defaults: HasClients, fault: FaultKind): ClientDefault[] {
+  const { clients = {} } = configured.settings as HasClients;
+  return (Object.keys(clients) as (keyof ClientsSettings)[])
+    .map((name) => ({ name, value: defaults.clients?.[name] }))
+    .filter(({ name, value = 0 }) => value !== clients[name])
+    .filter(
+      ({ name }) => warnOfUnusedClientSettings({ ...configured, given: [`clients.${name}`] }, [fault]).length === 0,
+    );
+}
+
+/** A client setting with its default value. */
+export interface ClientDefault {
+  readonly name: string;
+  readonly value: number | undefined;
+}
+
+/** Warns of each given client setting that cannot change a result over the years, where both kinds of fault occur. */
+export function warnOfClientSettingsInRun(configured: Configured, rtoAt: string | undefined): Warning[] {
+  if (rtoAt !== "server") return warnOfUnusedClientSettings(configured, ["kill", "hostLoss"]);
+  return configured.given
+    .filter((path) => path.startsWith("clients."))
+    .map((path) => ({
+      code: WITHOUT_EFFECT,
+      text: `${path} has no effect: with rtoAt: server an outage ends before clients reconnect`,
+    }));
+}
+
+/** Something that the model takes to be configured, although a new installation does not have it. */
+interface Prerequisite {
+  /** The setting that states it; once the user gives that, nothing is assumed. */
+  readonly setting?: string;
+  /** The faults whose result it decides; all by default. */
+  readonly faults?: readonly FaultKind[];
+  readonly text: string;
+}
+
+const SERVICE_FAULTS: readonly FaultKind[] = ["databaseKill", "databaseFreeze"];
+
+const plainStop = (what: string): Prerequisite => ({
+  setting: "switchover",
+  faults: ["stop"],
+  text: `that ${what}; for an ordered switchover set switchover=true`,
+});
+const STOPPED_LIKE_A_CRASH = plainStop("the primary is simply shut down, which is detected like a crash");
+
+const PREREQUISITES: Readonly<Partial<Record<Platform, readonly Prerequisite[]>>> = {
+  akka: [
+    {
+      setting: "splitBrainResolver",
+      text: "that the split brain resolver is enabled; by default Akka downs no node (splitBrainResolver=false)",
+    },
+  ],
+  aurora: [{ text: "an Aurora Replica; without one the instance is recreated, in up to 10 minutes" }],
+  "aws-alb": [
+    {
+      setting: "healthCheckType",
+      faults: ["kill", "freeze"],
+      text: "health check type ELB; with the default, healthCheckType=EC2, a running instance is never replaced",
+    },
+  ],
+  cloudnativepg: [plainStop("the primary's pod is deleted while clients keep their connections open")],
+  haproxy: [{ setting: "check", text: "`check` on the servers; by default HAProxy checks none (check=false)" }],
+  kafka: [
+    {
+      setting: "replicationFactor",
+      text: "replicated topics; with Kafka's default, replicationFactor=1, no partition fails over",
+    },
+  ],
+  keepalived: [
+    {
+      setting: "trackScript",
+      faults: SERVICE_FAULTS,
+      text: "a track_script; by default keepalived does not watch the service (trackScript=false)",
+    },
+  ],
+  kubernetes: [
+    {
+      setting: "livenessProbe",
+      faults: ["freeze"],
+      text: "a liveness probe; by default a container has none and stays frozen (livenessProbe=false)",
+    },
+  ],
+  nats: [{ setting: "replicas", text: "a stream with 3 replicas; by default it has one and does not fail over" }],
+  orchestrator: [
+    {
+      setting: "recovers",
+      text: "that RecoverMasterClusterFilters names the cluster; by default nothing is recovered (recovers=false)",
+    },
+    STOPPED_LIKE_A_CRASH,
+  ],
+  pacemaker: [
+    {
+      setting: "monitor",
+      faults: SERVICE_FAULTS,
+      text: "a recurring monitor operation; without one nothing is detected",
+    },
+  ],
+  "pg-auto-failover": [STOPPED_LIKE_A_CRASH],
+  rabbitmq: [{ setting: "members", text: "a quorum queue; a classic queue, the default, does not fail over" }],
+  rds: [{ text: "a Multi-AZ deployment; a Single-AZ instance has no standby" }],
+  repmgr: [
+    { setting: "failover", text: "failover=automatic; with repmgr's default, failover=manual, no standby is promoted" },
+    {
+      setting: "connectTimeout",
+      faults: ["hostLoss", "freeze", "partition", "linkDown"],
+      text: "connect_timeout=2 in conninfo; without it a silent primary is detected minutes later or never (connectTimeout=0s)",
+    },
+    STOPPED_LIKE_A_CRASH,
+  ],
+  sentinel: [STOPPED_LIKE_A_CRASH],
+  "sql-server": [
+    { setting: "commit", text: "synchronous commit with automatic failover; otherwise a person has to fail over" },
+  ],
+};
+
+/** Names the configuration that the result of a fault rests on, where that is not what the software does out of the box. */
+export function warnOfAssumedConfiguration({ name, settings, given }: Configured, fault: FaultKind): Warning[] {
+  const effective = (isOfDisk(fault) && platformNamed(name).disk?.(settings)[fault].as) || fault;
+  return (PREREQUISITES[name] ?? [])
+    .filter(({ setting = "", faults = [effective] }) => !given.includes(setting) && faults.includes(effective))
+    .map(({ text }) => ({ code: "assumed-configuration", text: `assumes ${text}` }));
+}

@@ -1,0 +1,108 @@
+import type { TopLevelSpec } from "vega-lite";
+import { PHASES } from "../../../cluster/vocabulary.js";
+import { phrase } from "../../../input/format/said.js";
+import { type Chart, LARGE, SMALL } from "../chart.js";
+
+/** For a light or a dark page. */
+export type Theme = "light" | "dark";
+
+interface Colours {
+  readonly page: string;
+  readonly ink: string;
+  readonly soft: string;
+  readonly line: string;
+  readonly alarm: string;
+}
+
+const THEMES: Readonly<Record<Theme, Colours>> = {
+  light: { page: "#ffffff", ink: "#1f2328", soft: "#59636e", line: "#dfe3e8", alarm: "#c1121f" },
+  dark: { page: "#1b1e23", ink: "#e6e8eb", soft: "#a3abb5", line: "#3b424c", alarm: "#ff5c5c" },
+};
+
+/** Of widths that DejaVu Sans has, or less, so that texts fit wherever a chart is shown. */
+const FONT = "DejaVu Sans, Verdana, Arial, sans-serif";
+
+/** A chart with its looks: a whole Vega-Lite specification that other programs can draw. */
+export function themed(chart: Chart, theme: Theme): TopLevelSpec {
+  const { page, ink, soft, line, alarm } = THEMES[theme];
+  const letters = {
+    labelFontSize: SMALL,
+    titleFontSize: SMALL,
+    titleFontWeight: "normal",
+    labelLimit: 0,
+    titleLimit: 0,
+  };
+  const labels = { labelColor: ink, titleColor: soft };
+  return {
+    $schema: "https://vega.github.io/schema/vega-lite/v6.json",
+    background: page,
+    padding: 10,
+    ...chart,
+    config: {
+      font: FONT,
+      title: {
+        anchor: "start",
+        frame: "bounds",
+        limit: 0,
+        fontSize: LARGE,
+        color: ink,
+        subtitleFontSize: SMALL,
+        subtitleColor: soft,
+        subtitlePadding: 6,
+        offset: 14,
+      },
+      axis: {
+        ...letters,
+        ...labels,
+        titlePadding: 8,
+        tickCount: 5,
+        gridColor: line,
+        domainColor: soft,
+        tickColor: soft,
+        labelOverlap: "greedy",
+        labelSeparation: 6,
+        labelFlush: false,
+      },
+      axisY: { grid: false, domain: false, ticks: false, labelPadding: 8 },
+      legend: { ...letters, ...labels, orient: "bottom", direction: "horizontal", columns: 4, symbolLimit: 0 },
+      header: { ...letters, ...labels },
+      view: { stroke: null },
+      text: { color: ink, fontSize: SMALL },
+      style: {
+        ink: { color: ink },
+        soft: { color: soft },
+        alarm: { color: alarm },
+        quiet: { color: line },
+        onColour: { color: "#111111" },
+        frame: { stroke: alarm, strokeWidth: 3, fillOpacity: 0 },
+        place: { color: page, stroke: soft, strokeWidth: 1.5 },
+        // Between the pieces of a bar, which their colours alone need not tell apart.
+        piece: { stroke: page, strokeWidth: 1 },
+      },
+    },
+  } as unknown as TopLevelSpec;
+}
+
+/** Ten colours that stand out from a light and from a dark page alike, and that dark letters can be read on. */
+export const COLOURS = [
+  "#5b8fc7",
+  "#de7a1d",
+  "#e45756",
+  "#3f9d97",
+  "#b39122",
+  "#b47bc0",
+  "#a87d5f",
+  "#e0708a",
+  "#8f8b88",
+  "#4f9f47",
+] as const;
+
+/** What is drawn in one colour. */
+export const BLUE = COLOURS[0];
+
+/** The phases that occur, in their usual order; the same phase has the same colour in every chart. */
+export function phaseColours(occurring: readonly string[]): { domain: string[]; range: string[] } {
+  const known = PHASES.map((phase, i) => ({ name: phrase(phase), colour: COLOURS[i % COLOURS.length]! }));
+  const drawn = known.filter(({ name }) => occurring.includes(name));
+  return { domain: drawn.map(({ name }) => name), range: drawn.map(({ colour }) => colour) };
+}

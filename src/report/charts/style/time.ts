@@ -1,0 +1,46 @@
+import { formatDuration, secondsIn, YEAR } from "../../../input/units/duration.js";
+import type { Estimate } from "../../../results/result.js";
+
+const [MINUTE, HOUR, DAY] = [60, 3600, 86_400];
+
+/** Times that people know, each a few times the one before. */
+const KNOWN = [
+  ...[1e-6, 1e-5, 1e-4, 1e-3, 0.01, 0.1, 1, 10],
+  ...[MINUTE, 10 * MINUTE, HOUR, 8 * HOUR, 3 * DAY, 30 * DAY, YEAR, 10 * YEAR, 100 * YEAR],
+];
+
+/** A logarithmic axis for seconds, told in times that people know; all `seconds` lie within. */
+export function timeAxis(seconds: readonly number[]) {
+  const drawn = seconds.filter((time) => time > 0 && Number.isFinite(time));
+  const longest = drawn.reduce((a, b) => Math.max(a, b), 0);
+  const least = KNOWN.findLastIndex((time, i) => i === 0 || drawn.every((one) => time <= one));
+  const most = KNOWN.findIndex((time) => time >= longest);
+  const values = KNOWN.slice(least, Math.max(least + 2, most < 0 ? KNOWN.length : most + 1));
+  const domain = [values[0]!, Math.max(values.at(-1)!, longest)] as const;
+  const labels = JSON.stringify(Object.fromEntries(values.map((time) => [time, formatDuration(time)])));
+  return {
+    domain,
+    scale: { type: "log", domain, nice: false },
+    axis: { values, tickCount: values.length, labelExpr: `${labels}[datum.value]`, grid: true },
+  };
+}
+
+/** Intervals cut to such an axis. A logarithm has no zero: what may be nothing at all reaches to the edge. */
+export function within<One extends Estimate>([from, to]: readonly [number, number], all: readonly One[]): One[] {
+  const cut = (seconds: number) => Math.min(to, Math.max(from, seconds));
+  return all.map((one) => ({ ...one, low: cut(one.low), high: cut(one.high) }));
+}
+
+const WORDS: Readonly<Record<string, string>> = { s: "seconds", min: "minutes", h: "hours", d: "days", y: "years" };
+
+/** The unit in which people would say a time, for an axis that begins at zero. */
+export function timeUnitFor(largest: number): { readonly name: string; readonly seconds: number } {
+  const unit = formatDuration(largest).split(" ")[1] ?? "s";
+  return { name: WORDS[unit] ?? unit, seconds: secondsIn(unit) ?? 1 };
+}
+
+/** Formats a downtime as a chart label, without its interval. A bound is labeled as one. */
+export function formatDowntime({ mean, high }: Pick<Estimate, "mean" | "high">): string {
+  if (mean === null) return Number.isFinite(high) ? `at most ${formatDuration(high)}` : "not known";
+  return mean === 0 ? "none" : formatDuration(mean);
+}

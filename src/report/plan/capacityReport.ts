@@ -1,0 +1,48 @@
+import { availability } from "../../input/format/numbers.js";
+import { formatDuration } from "../../input/units/duration.js";
+import { formatShare } from "../../input/units/share.js";
+import type { CapacityResult } from "../../planner/capacity/capacityResult.js";
+import { assumptionParts, list, type Report, table } from "../html/report.js";
+import { headline, SPREAD, stepRows, zoneTexts } from "./capacityText.js";
+
+/** The report of `capacity`. */
+export function capacityReport(result: CapacityResult): Report {
+  const { architecture, steps, unavailability, zoneLoss, spread, growth, horizon, assumptions } = result;
+  const [now, last] = [steps[0]!, steps.at(-1)!];
+  return {
+    title: "How many nodes, and when?",
+    verdict: { standing: "open", text: headline(result) },
+    facts: [
+      ["nodes now", `${now.nodes}`],
+      ["at the end", `${last.nodes}, ${last.need} of which must serve`],
+      ["available then", availability(unavailability)],
+    ],
+    warnings: [],
+    sections: {
+      objectives: table([
+        ["availability", formatShare(result.availability)],
+        ["demand at its busiest", `${Number(now.demand.toPrecision(4))}/s now, ${formatShare(growth)} more each year`],
+        ["horizon", formatDuration(horizon)],
+      ]),
+      architecture: [
+        `Nodes of ${architecture}. ${SPREAD[spread] ?? "Every node serves, and any can take what another served."}`,
+        { chart: "growth" },
+        ...table(stepRows(steps), true),
+        ...list("When a zone is lost:", zoneLoss ? zoneTexts(zoneLoss, result) : []),
+      ],
+      state: [],
+      automation: [],
+      testing: [],
+      trust: [
+        "The availability is simulated or solved for the sizes at which a further spare becomes necessary; 'k of n up' is the closed form for nodes that fail independently, with nothing lost to detection and takeover.",
+        ...(zoneLoss && zoneLoss.launches > 0
+          ? [
+              "What the loss of a zone costs in time is reckoned from the presets below and their ranges, not simulated.",
+            ]
+          : []),
+        ...result.notes.map((note) => `Note: ${note}.`),
+      ],
+      assumptions: assumptionParts(assumptions),
+    },
+  };
+}

@@ -1,0 +1,40 @@
+import { sum } from "../../input/format/numbers.js";
+import { formatDuration } from "../../input/units/duration.js";
+import { formatSaving } from "../../planner/environment/measures.js";
+import type { PlanResult } from "../../planner/planResult.js";
+import type { Measures, NotCovered } from "../../results/planEnvironment.js";
+
+/** The table of measures, with its head. The first cell marks those that are part of the recommendation. */
+export function listMeasureRows({ rows }: Measures, currency: string): string[][] {
+  return [
+    ["Measure", "Cost/year", "Marginal saving/year", "Chosen"],
+    ...rows.map(({ label, costPerYear, downtimeSavedPerYear, isChosen }) => [
+      label,
+      sum(costPerYear, currency),
+      formatSaving(downtimeSavedPerYear),
+      isChosen ? "yes" : "no",
+    ]),
+  ];
+}
+
+/** The largest causes of the environment's downtime, each with its downtime a year. */
+export const formatCauses = ({ environment }: PlanResult): string[] =>
+  (environment?.causes ?? []).map(({ cause, downtimePerYear }) => `${cause}: ${formatDuration(downtimePerYear)}/year`);
+
+/** Says in one sentence what the RTO and the RPO do not cover, and what covering it would cost; empty if they cover everything. */
+export function summarizeNotCovered({ notCovered = [], currency }: PlanResult): string[] {
+  if (notCovered.length === 0) return [];
+  const possible = notCovered.filter(({ extraCostPerYear }) => extraCostPerYear !== null);
+  const impossible = notCovered.filter(({ extraCostPerYear }) => extraCostPerYear === null);
+  const formatCost = ({ label, extraCostPerYear, plusTraffic }: NotCovered): string =>
+    extraCostPerYear === 0 && !plusTraffic
+      ? `${label} at no extra cost`
+      : `${label} +${sum(extraCostPerYear!, currency)}${plusTraffic ? " and traffic" : ""}`;
+  const parts = [
+    possible.map(formatCost).join(", "),
+    impossible.length > 0 ? `nothing considered covers ${impossible.map(({ label }) => label).join(", ")}` : "",
+  ];
+  return [
+    `Not covered by the RTO/RPO, with the estimated cost/year to cover it: ${parts.filter((part) => part !== "").join("; ")}.`,
+  ];
+}

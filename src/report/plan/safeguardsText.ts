@@ -1,0 +1,18 @@
+import { said } from "../../input/format/said.js";
+import type { Obstacle } from "../../planner/planResult.js";
+import type { Safeguards } from "../../results/safeguards.js";
+
+/** Returns a line for the safeguards that a design includes, and one for the risks of those that are waived. */
+export function formatSafeguards(safeguards: Safeguards | undefined): string[] {
+  if (!safeguards) return [];
+  const { required, included, waived } = safeguards;
+  return said(
+    required && included.length > 0 && `Includes: ${included.map(({ text }) => text).join(", ")}`,
+    waived.length > 0 && `Waived: ${waived.map(({ name, risk }) => `${name} (${risk})`).join(", ")}`,
+  );
+}
+
+/** Returns the ways out of an obstacle as sentences, a waiver last. */
+export function listWaysOut(obstacle: Obstacle | null): string[] {
+  return [...(obstacle?.relaxations ?? []), ...(obstacle?.waiver ? [obstacle.waiver] : [])].map(({ text }) => text);
+}

@@ -1,0 +1,40 @@
+import { commentedYaml } from "../../input/yaml/commentedYaml.js";
+import { nameOf } from "../../planner/candidates/names.js";
+import type { PlanResult } from "../../planner/planResult.js";
+import { formatSafeguards } from "./safeguardsText.js";
+
+const COMMENTS: Readonly<Record<string, string>> = {
+  architecture: "the advice",
+  nodes: "spares included",
+  repairContract: "the advice",
+  objectives: "what was asked for",
+};
+
+/** The parts of a plan that its scenario is written from. */
+interface Advised extends Pick<PlanResult, "scenario"> {
+  readonly recommendation: Pick<
+    NonNullable<PlanResult["recommendation"]>,
+    "candidate" | "scenario" | "takesForGranted" | "safeguards"
+  > | null;
+}
+
+/** The advice as the text of a scenario that `run` accepts; null where there is none. */
+export function scenarioText({ scenario, recommendation }: Advised): string | null {
+  if (!recommendation) return null;
+  const { candidate } = recommendation;
+  const { copies } = candidate;
+  const heading = [
+    `What hasim plan advises for: ${scenario}`,
+    `${nameOf(candidate)}.`,
+    ...(copies > 1 ? [`This is one of the ${copies}: each is for its own service.`] : []),
+    ...formatSafeguards(recommendation.safeguards).map((line) => `${line}.`),
+    ...recommendation.takesForGranted.map((what) => `It takes for granted: ${what}.`),
+    "Held against the same needs by: hasim run, with this file.",
+  ];
+  const fields = Object.entries(recommendation.scenario).map(([name, value]) => ({
+    path: [name],
+    value,
+    comment: COMMENTS[name],
+  }));
+  return commentedYaml(fields, heading);
+}

@@ -1,0 +1,65 @@
+import { duration } from "../../input/format/numbers.js";
+import { phrase } from "../../input/format/said.js";
+import type { Estimate, Result } from "../../results/result.js";
+import { columns, type Paint } from "../format/layout.js";
+
+/** A cause of downtime; seconds a year, and its share of the whole. */
+export interface CauseShare {
+  /** In words: "manual recovery". */
+  readonly name: string;
+  readonly downtime: Estimate;
+  readonly share: number;
+}
+
+/** A share of the causes that were seen; never all of them when there are others. */
+export function wholePercent(share: number): string {
+  const whole = Math.round(share * 100);
+  if (share >= 1) return "100 %";
+  if (whole >= 100) return ">99 %";
+  return whole < 1 ? "<1 %" : `${whole} %`;
+}
+
+/** Causes with downtime, largest first; equal ones by name. */
+export function causeShares(causes: Readonly<Record<string, Estimate>>): CauseShare[] {
+  const sizes = Object.entries(causes).map(([name, downtime]) => ({ name, downtime, size: downtime.mean ?? 0 }));
+  const whole = sizes.reduce((sum, { size }) => sum + size, 0);
+  return sizes
+    .filter(({ size }) => size > 0)
+    .sort((a, b) => b.size - a.size || (a.name < b.name ? -1 : 1))
+    .map(({ name, downtime, size }) => ({ name: phrase(name), downtime, share: size / whole }));
+}
+
+/** Causes below this share of the downtime are folded into one line. */
+const FOLDED = 0.01;
+const BAR = 20;
+
+/** Why the service is down: by what is being done about it, and by the fault that began it; largest first. */
+export function causesText({ downtimeByPhase, downtimeByOrigin }: Result, paint: Paint): string[] {
+  const phases = causeShares(downtimeByPhase);
+  const origins = causeShares(downtimeByOrigin);
+  if (phases.length === 0 && origins.length === 0) return [];
+  return [
+    paint.bold("Causes of downtime"),
+    ...columns([...causeRows("while in", phases), ...causeRows("begun by", origins)]),
+  ];
+}
+
+function causeRows(title: string, causes: readonly CauseShare[]): string[][] {
+  const small = causes.filter(({ share }) => share < FOLDED);
+  const shown = small.length > 1 ? causes.filter(({ share }) => share >= FOLDED) : causes;
+  const rows = shown.map(({ name, downtime, share }) => [
+    name,
+    percent(share),
+    bar(share),
+    duration(downtime, "/year"),
+  ]);
+  const rest = small.reduce((sum, { share }) => sum + share, 0);
+  if (small.length > 1) rows.push([`${small.length} others`, percent(rest), bar(rest), ""]);
+  return rows.map((row, i) => [i === 0 ? title : "", ...row]);
+}
+
+const percent = (share: number): string => (share >= 1 ? "all" : wholePercent(share).padStart(5));
+
+function bar(share: number): string {
+  return "█".repeat(Math.round(share * BAR)).padEnd(BAR);
+}

@@ -1,0 +1,52 @@
+import { money, sum } from "../../input/format/numbers.js";
+import { phrase } from "../../input/format/said.js";
+import { formatDuration } from "../../input/units/duration.js";
+import type { Cost, Estimate, Result } from "../../results/result.js";
+import { columns, type Paint } from "../format/layout.js";
+
+/** What it costs a year: line by line, with outages, and in a bad year. */
+export function costText({ cost }: Result, paint: Paint): string[] {
+  return [paint.bold("Cost a year"), ...columns(costRows(cost))];
+}
+
+type Sums = Pick<Cost, "infrastructure" | "total" | "currency">;
+
+/** All of it in one sum, of which outages are a part where they have a price. */
+export const wholeCost = ({ infrastructure, total, currency }: Sums): string =>
+  total ? money(total, currency) : sum(infrastructure, currency);
+
+/** The same as a number. */
+export const meanCost = ({ infrastructure, total }: Sums): number => total?.mean ?? infrastructure;
+
+/** The same, saying so where they have none. */
+export const yearlyCost = (cost: Sums): string => `${wholeCost(cost)}${cost.total ? "" : ", without outages"}`;
+
+/** All of it, and what of it is `lost` by outages. */
+export const costWithOutages = (
+  total: Estimate,
+  lost: Estimate,
+  { infrastructure, currency }: Omit<Sums, "total">,
+): string => `${money(total, currency)}: ${sum(infrastructure, currency)} and ${money(lost, currency)} for outages`;
+
+/** What it costs a year: a row for each item, with its source, then outages and bad years. */
+export const costRows = (cost: Cost): string[][] => [...infrastructureRows(cost), ...outageRows(cost)];
+
+function infrastructureRows({ lines, infrastructure, currency }: Cost): string[][] {
+  return [
+    ...lines.map(({ what, perYear, source, grade }) => [phrase(what), sum(perYear, currency), `${grade}: ${source}`]),
+    ["infrastructure", sum(infrastructure, currency)],
+  ];
+}
+
+function outageRows({ outage, credits, total, total95, shortfall95, ...cost }: Cost): string[][] {
+  const { perMinuteDown, laterPerMinute, currency } = cost;
+  const later = laterPerMinute.map(({ after, costs }) => `; ${sum(costs, currency)} after ${formatDuration(after)}`);
+  return [
+    outage ? ["outages", money(outage, currency)] : ["outages", "", "not priced: say what they cost (--downtime-cost)"],
+    ...(perMinuteDown === null ? [] : [["a minute of downtime", `${sum(perMinuteDown, currency)}${later.join("")}`]]),
+    ...(credits ? [["paid back to customers", money(credits, currency)]] : []),
+    ...(total ? [["total", money(total, currency)]] : []),
+    ...(total95 ? [["1 year in 20 costs", `${money(total95, currency)} or more`]] : []),
+    ...(shortfall95 ? [["such years on average", money(shortfall95, currency)]] : []),
+  ];
+}

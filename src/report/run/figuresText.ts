@@ -1,0 +1,73 @@
+import { formatDuration, YEAR } from "../../input/units/duration.js";
+import type { Told } from "../../metrics/list.js";
+import { OWN } from "../../metrics/own.js";
+import { standInsText } from "../../metrics/replaced.js";
+import type { Result } from "../../results/result.js";
+import { KEYS, ofEachAndAll, ownText, figureRows as rowsOf } from "../format/figureRows.js";
+import { columns, type Paint } from "../format/layout.js";
+
+/** Figures of the long run and of the mission, each with its interval: per service, where there are several, and for all. */
+export function figuresText(result: Result, paint: Paint): string[] {
+  return [
+    paint.bold("Figures") + paint.dim(levelNote(result)),
+    ...columns(figureRows(result)),
+    ...uncertaintyLines(result),
+  ];
+}
+
+/** What one reads first, in this order. */
+const FIRST = [
+  "availability",
+  "nines",
+  "downtimePerYear",
+  "planned",
+  "unplanned",
+  "downtimePerMonth",
+  "outagesPerYear",
+] as const;
+const OTHERS = KEYS.filter((key) => !FIRST.some((one) => one === key));
+
+/** A row for each figure: its name and its value with the interval; where there are several services, of each and of all. */
+export function figureRows(result: Result): string[][] {
+  const several = result.perService.services > 1;
+  const own = Object.entries(result.figures).map(([name, value]) => [
+    OWN[name]?.words ?? name,
+    ...(several ? [""] : []),
+    ownText(name, value),
+  ]);
+  return [...rowsOfAll([...FIRST, ...OTHERS], result), ...own];
+}
+
+/** Some of them, under the names of their columns where these are two. */
+export function rowsOfAll(keys: readonly (keyof Told)[], result: Result): string[][] {
+  const { perService } = result;
+  if (perService.services === 1) return withText(rowsOf(keys, [result]));
+  return [["", "each service", wholeName(perService)], ...withText(rowsOf(keys, ofEachAndAll(result)))];
+}
+
+/** Without rows that have neither a name nor a value. */
+const withText = (rows: string[][]): string[][] => rows.filter((row) => row.some((cell) => cell !== ""));
+
+function levelNote({ unavailability: { level }, notes }: Result): string {
+  if (level < 1) return `  with ${Number((level * 100).toPrecision(4))} % intervals`;
+  const standIns = standInsText(notes);
+  return standIns === undefined ? "  exact" : `  exact for ${standIns} (Notes)`;
+}
+
+/** When several services are up as a whole. */
+const wholeName = ({ services, needed }: Result["perService"]): string =>
+  needed < services ? `${needed} of ${services} up` : `all ${services} up`;
+
+function uncertaintyLines(result: Result): string[] {
+  const range = presetRange(result);
+  const whose = result.perService.services > 1 ? " of each service" : "";
+  return range ? [`  what the presets do not know makes the downtime${whose} anything from ${range}`] : [];
+}
+
+/** The downtime a year with the presets at either end; undefined where both read the same. */
+export function presetRange({ inputUncertainty }: Result): string | undefined {
+  if (!inputUncertainty) return undefined;
+  const { low, high } = inputUncertainty;
+  const [least, most] = [formatDuration(low * YEAR), formatDuration(high * YEAR)];
+  return least === most ? undefined : `${low > 0 ? least : "too little to be seen"} to ${most} a year`;
+}

@@ -1,0 +1,23 @@
+import { z } from "zod";
+import { type Filled, number, text } from "../metrics/forms.js";
+
+/** The answer of `nines`, as `--json` prints it. */
+export const ninesSchema = z.object({
+  formatVersion: z.literal("1.0"),
+  rows: z.array(
+    z.object({
+      availability: number.describe("Share of time up."),
+      nines: number.nullable().describe("−log10(1 − availability)."),
+      perYear: number.describe("Seconds down, as are perMonth and perDay."),
+      perMonth: number,
+      perDay: number,
+      costPerYear: number.nullable().describe("Null without a downtime cost."),
+      costPerMonth: number.nullable(),
+    }),
+  ),
+  currency: text.nullable(),
+});
+
+/** What availabilities mean: time down, in seconds, and its money. */
+export interface NinesTable extends Omit<Filled<typeof ninesSchema>, "formatVersion"> {}
+export type NinesRow = NinesTable["rows"][number];

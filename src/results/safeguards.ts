@@ -1,0 +1,22 @@
+import { z } from "zod";
+import { type Filled, text } from "../metrics/forms.js";
+import { SAFEGUARDS } from "../scenario/prices/safeguardsSchema.js";
+
+const name = z.enum(SAFEGUARDS).describe("fencing includes a witness, and storage a replica.");
+
+/** The safeguards of a design in a plan. */
+export const safeguardsSchema = z
+  .object({
+    required: z.boolean().describe("False for a stateless service, and where all safeguards are waived."),
+    included: z.array(
+      z.object({
+        name,
+        text,
+        added: z.boolean().describe("True if the plan added it; false if the scenario or the architecture has it."),
+      }),
+    ),
+    waived: z.array(z.object({ name, risk: text })).describe("Safeguards that the design lacks, and the risk of each."),
+  })
+  .meta({ id: "Safeguards" });
+
+export type Safeguards = Filled<typeof safeguardsSchema>;

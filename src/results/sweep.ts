@@ -1,0 +1,26 @@
+import { z } from "zod";
+import { type Filled, text } from "../metrics/forms.js";
+import { resultSchema } from "./result.js";
+
+/** The answer of `sweep`, as `--json` prints it. */
+export const sweepSchema = z.object({
+  formatVersion: z.literal("1.0"),
+  vary: z.array(z.object({ name: text, values: z.array(text).describe("As they were written.") })),
+  points: z
+    .array(
+      z.object({
+        at: z.record(text, text).describe("One value of each that is varied, by name."),
+        result: resultSchema.nullable().describe("Null where no such cluster can be."),
+        why: text.nullable().describe("Why it cannot; null where it can."),
+      }),
+    )
+    .describe("Every combination, the last that is varied changing fastest."),
+});
+
+/** The answer of `sweep`; `hasim schema sweep` says what each key means. */
+export interface Sweep extends Omit<Filled<typeof sweepSchema>, "formatVersion"> {}
+/** What is varied: the name people gave it, and its values as they were written. */
+export type Varied = Sweep["vary"][number];
+export type SweepPoint = Sweep["points"][number];
+/** One value of each that is varied, by name. */
+export type Place = SweepPoint["at"];

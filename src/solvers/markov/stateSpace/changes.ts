@@ -1,0 +1,118 @@
+import type { Model } from "../../../kernel/model.js";
+
+/** Where a field stands, and what its cells say beyond their own member. */
+interface Field {
+  readonly role: "value" | "rank" | "link";
+  readonly at: number;
+  readonly size: number;
+  /** Number of the first member of the group that a link points to. */
+  readonly target: number;
+}
+
+/**
+ * Follows a world from state to state and knows of which members the record must be found anew: those of whom a cell or a clock has
+ * changed, and all that contain them or link to them. One step touches few, however large the world. Members of all groups are
+ * numbered through.
+ */
+export class Changes {
+  /** Of each group, 1 for members that some field links to. */
+  readonly linked: readonly Uint8Array[];
+  private readonly firstOf: readonly number[];
+  /** The member that contains each; −1 for the whole. */
+  private readonly container: Int32Array;
+  /** Of each cell its member and its field; of a label −1 and none. */
+  private readonly memberOf: Int32Array;
+  private readonly fieldOf: readonly (Field | undefined)[];
+  private readonly links: readonly Field[];
+  private readonly memberOfClock: Int32Array;
+  private readonly isLinked: Uint8Array;
+  private readonly isTouched: Uint8Array;
+  private readonly cells: Int32Array;
+  private readonly clocks: Int32Array;
+  private readonly met: number[] = [];
+
+  constructor({ layout: { groups, size }, activities }: Model) {
+    const firstOf = groups.map((_, g) => groups.slice(0, g).reduce((sum, before) => sum + before.size, 0));
+    const members = groups.reduce((sum, group) => sum + group.size, 0);
+    this.firstOf = firstOf;
+    this.container = Int32Array.from(
+      groups.flatMap(({ within, parent }) => Array.from(parent, (p) => (within < 0 ? -1 : firstOf[within]! + p))),
+    );
+    this.isTouched = new Uint8Array(members).fill(1);
+    this.isLinked = new Uint8Array(members);
+    this.linked = groups.map((group, g) => this.isLinked.subarray(firstOf[g]!, firstOf[g]! + group.size));
+    this.memberOf = new Int32Array(size).fill(-1);
+    const fieldOf = new Array<Field | undefined>(size).fill(undefined);
+    for (const [g, group] of groups.entries()) {
+      for (const { role, at, to } of group.fields) {
+        if (role === "label") continue;
+        const field = { role, at, size: group.size, target: role === "link" ? firstOf[to]! : -1 };
+        fieldOf.fill(field, at, at + group.size);
+        for (let i = 0; i < group.size; i++) this.memberOf[at + i] = firstOf[g]! + i;
+      }
+    }
+    this.fieldOf = fieldOf;
+    this.links = [...new Set(fieldOf)].filter((field) => field?.role === "link") as Field[];
+    this.memberOfClock = Int32Array.from(
+      activities.flatMap(({ group }) => Array.from({ length: groups[group]!.size }, (_, i) => firstOf[group]! + i)),
+    );
+    // Nobody is linked to at first, and all are touched, so that any state may follow.
+    this.cells = new Int32Array(size).fill(-1);
+    this.clocks = new Int32Array(this.memberOfClock.length);
+  }
+
+  /** Goes on to another state. */
+  follow(cells: Int32Array, clocks: Int32Array): void {
+    const { met, memberOf, memberOfClock, cells: seen, clocks: running } = this;
+    let relinked = false;
+    for (let i = 0; i < cells.length; i++) {
+      const before = seen[i]!;
+      if (cells[i] === before) continue;
+      seen[i] = cells[i]!;
+      if (memberOf[i]! < 0) continue;
+      met.push(memberOf[i]!);
+      const field = this.fieldOf[i]!;
+      if (field.role === "rank") this.meetQueue(field, cells);
+      else if (field.role === "link") {
+        relinked = true;
+        for (const to of [before, cells[i]!]) if (to >= 0) met.push(this.container[field.target + to]!);
+      }
+    }
+    for (let i = 0; i < clocks.length; i++) {
+      if (clocks[i] === running[i]) continue;
+      running[i] = clocks[i]!;
+      met.push(memberOfClock[i]!);
+    }
+    if (relinked) this.link();
+    while (met.length > 0) this.touch(met.pop()!);
+  }
+
+  /** Must the record of a member be found anew? Once it is asked for, it is taken to be. */
+  take(group: number, member: number): boolean {
+    const at = this.firstOf[group]! + member;
+    const isTouched = this.isTouched[at] === 1;
+    this.isTouched[at] = 0;
+    return isTouched;
+  }
+
+  /** Who comes or goes moves the ranks of all that wait. */
+  private meetQueue({ at, size }: Field, cells: Int32Array): void {
+    for (let i = at; i < at + size; i++) if (cells[i]! > 0) this.met.push(this.memberOf[i]!);
+  }
+
+  private link(): void {
+    this.isLinked.fill(0);
+    for (const { at, size, target } of this.links)
+      for (let i = at; i < at + size; i++) if (this.cells[i]! >= 0) this.isLinked[target + this.cells[i]!] = 1;
+  }
+
+  private touch(member: number): void {
+    if (member < 0 || this.isTouched[member] === 1) return;
+    this.isTouched[member] = 1;
+    this.touch(this.container[member]!);
+    if (this.isLinked[member] === 0) return;
+    for (const { at, size, target } of this.links)
+      for (let i = at; i < at + size; i++)
+        if (this.cells[i]! >= 0 && target + this.cells[i]! === member) this.touch(this.memberOf[i]!);
+  }
+}

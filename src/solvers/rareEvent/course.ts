@@ -1,0 +1,325 @@
+import type { Law } from "../../kernel/distributions/law.js";
+import { type Declare, DOWN, type Model, SERVICE_DOWN } from "../../kernel/model.js";
+import type { World } from "../../kernel/world.js";
+import { branchAt } from "../simulation/branchAt.js";
+import { numberingOf } from "../simulation/numbering.js";
+import type { Listener } from "../simulation/simulation.js";
+import { type Chance, isRareWay, rareShare } from "./chance.js";
+import { Crowds } from "./crowds.js";
+
+const IMMEDIATE_LIMIT = 100_000;
+
+/**
+ * A course of events from a given world on, of which copies can be set out at any moment. Clocks know their age, not when
+ * they will strike: what is left is drawn anew, given the age, when a copy is made or their speed changes, which
+ * the laws allow. The next one is found by looking at all that run; clocks that are alike and have no memory run as one
+ * (`Crowds`), and so there are few in a cluster of thousands of nodes as well.
+ */
+export class Course<W extends World = World> implements Declare {
+  readonly model: Model<W>;
+  readonly world: W;
+  readonly levels: Float64Array;
+  now = 0;
+  /** When the activity found by `lookAhead` is due. */
+  due = Number.POSITIVE_INFINITY;
+  events = 0;
+  /** Choices that went a rare way. */
+  surprises = 0;
+  chance: Chance;
+  listener: Listener = { heard() {} };
+
+  /**
+   * Of each activity, and behind them of each crowd: is it a clock, its law, age of a clock (life left of another) at `since`,
+   * speed, when it is due; NaN = not drawn yet.
+   */
+  readonly isClock: Uint8Array;
+  readonly law: Law[];
+  /** The mean of that law: laws are of many shapes, and slow to ask. */
+  readonly mean: Float64Array;
+  readonly age: Float64Array;
+  readonly speed: Float64Array;
+  readonly dueAt: Float64Array;
+  /** The timed activities and crowds that are pending, in no order: running[0 … runs − 1]; `timers` of them are no clocks. */
+  readonly running: Int32Array;
+  runs = 0;
+  timers = 0;
+  /** Grows whenever a clock starts, strikes, is cancelled or changes its speed. */
+  clockChanges = 0;
+
+  private readonly crowds: Crowds;
+  /** The number of the first crowd: that of activities. */
+  private readonly firstCrowd: number;
+  private readonly since: Float64Array;
+  private readonly place: Int32Array;
+  private readonly stamp: Float64Array;
+  private readonly kindOf: Int32Array;
+  private readonly subjectOf: Int32Array;
+  private readonly firstOf: Int32Array;
+  private readonly immediates: number[] = [];
+  private readonly newCells: Int32Array;
+  private sequence = 0;
+
+  constructor(model: Model<W>, chance: Chance) {
+    this.model = model;
+    this.chance = chance;
+    this.world = model.newWorld();
+    this.newCells = this.world.cells.slice();
+    this.levels = new Float64Array(model.levels.length);
+    const { firstOf, kindOf, subjectOf, activities } = numberingOf(model);
+    this.firstOf = firstOf;
+    this.kindOf = kindOf;
+    this.subjectOf = subjectOf;
+    this.firstCrowd = activities;
+    const isClock = (kind: number) => model.activities[kind]!.clock === true;
+    const endOf = (kind: number) => firstOf[kind + 1] ?? activities;
+    const clocks = [...firstOf.keys()].filter(isClock);
+    // A crowd has a member at least.
+    const size = clocks.reduce((sum, kind) => sum + endOf(kind) - firstOf[kind]!, activities);
+    this.isClock = new Uint8Array(size).fill(1, activities);
+    for (const kind of clocks) this.isClock.fill(1, firstOf[kind], endOf(kind));
+    this.crowds = new Crowds(clocks.length > 0 ? endOf(clocks.at(-1)!) : 0);
+    this.law = new Array<Law>(size);
+    this.mean = new Float64Array(size);
+    this.age = new Float64Array(size);
+    this.since = new Float64Array(size);
+    this.speed = new Float64Array(size);
+    this.dueAt = new Float64Array(size);
+    this.stamp = new Float64Array(size);
+    this.place = new Int32Array(size).fill(-1);
+    this.running = new Int32Array(size);
+  }
+
+  /** Makes everything new. */
+  reset(): void {
+    this.clear(0);
+    this.crowds.clear();
+    this.world.cells.set(this.newCells);
+    this.model.begin(this.world, this);
+    this.settle();
+    this.model.measure(this.world, this.levels);
+  }
+
+  /** Becomes a copy of another course in which only clocks run, as it is at time `at`; no clock is due before it is drawn. */
+  enter(other: Course<W>, at: number): void {
+    this.clear(at);
+    this.world.cells.set(other.world.cells);
+    this.crowds.copy(other.crowds);
+    for (let i = 0; i < other.runs; i++) {
+      const id = other.running[i]!;
+      this.law[id] = other.law[id]!;
+      this.mean[id] = other.mean[id]!;
+      this.age[id] = other.ageAt(id, at);
+      this.since[id] = at;
+      this.speed[id] = other.speed[id]!;
+      this.dueAt[id] = Number.POSITIVE_INFINITY;
+      this.add(id);
+    }
+  }
+
+  /** Only clocks run and every service is served: nothing is left of any fault. */
+  get allGood(): boolean {
+    return this.timers === 0 && this.levels[DOWN] === 0 && this.levels[SERVICE_DOWN] === 0;
+  }
+
+  /** Finds the activity that is due first; −1 when none is. */
+  lookAhead(): number {
+    const { running, dueAt, stamp, runs } = this;
+    let next = -1;
+    let due = Number.POSITIVE_INFINITY;
+    for (let i = 0; i < runs; i++) {
+      const id = running[i]!;
+      if (Number.isNaN(dueAt[id]!)) this.redraw(id);
+      const at = dueAt[id]!;
+      if (at < due || (at === due && next >= 0 && stamp[id]! < stamp[next]!)) {
+        due = at;
+        next = id;
+      }
+    }
+    this.due = due;
+    return next;
+  }
+
+  /** Lets a pending activity happen now, or one of a crowd, and every immediate one that follows. */
+  happen(next: number): void {
+    const { firstCrowd } = this;
+    const id = next < firstCrowd ? next : this.crowds.pick(next - firstCrowd, this.chance.uniform());
+    this.drop(id);
+    this.fire(id);
+    if (this.immediates.length > 0) this.settle();
+    this.model.measure(this.world, this.levels);
+  }
+
+  /** How many activities one that runs stands for: more than one for a crowd. */
+  many(id: number): number {
+    return id < this.firstCrowd ? 1 : this.crowds.counts[id - this.firstCrowd]!;
+  }
+
+  /** Is this one, which is no clock, done at once and by itself, as detection is? Then something else follows. */
+  isReaction(id: number): boolean {
+    return this.model.activities[this.kindOf[id]!]!.reaction === true;
+  }
+
+  /** The age of a clock at a time, not before its last change. */
+  ageAt(id: number, time: number): number {
+    return this.age[id]! + (time - this.since[id]!) * this.speed[id]!;
+  }
+
+  /** The cumulative hazard of a clock at a time. That of a crowd is known without a call of its law. */
+  hazardAt(id: number, time: number): number {
+    const age = this.ageAt(id, time);
+    return id < this.firstCrowd ? +this.law[id]!.cumulativeHazard(age) : age / this.mean[id]!;
+  }
+
+  /** Is it a crowd that may strike? */
+  isLiveCrowd(id: number): boolean {
+    return id >= this.firstCrowd && this.mean[id]! < Number.POSITIVE_INFINITY;
+  }
+
+  /** Draws what is left of a clock. */
+  redraw(id: number): void {
+    this.age[id] = this.ageAt(id, this.now);
+    this.since[id] = this.now;
+    const speed = this.speed[id]!;
+    const left = speed > 0 ? this.chance.life(id, this.law[id]!, this.age[id]!) : Number.POSITIVE_INFINITY;
+    this.dueAt[id] = this.now + (left === Number.POSITIVE_INFINITY ? left : left / speed);
+  }
+
+  start(activity: number, subject: number, law: Law, speed = 1): void {
+    const id = this.firstOf[activity]! + subject;
+    if (law.kind === "immediate") {
+      this.immediates.push(id);
+      return;
+    }
+    this.drop(id);
+    if (this.isClock[id] === 1 && law.kind === "exponential") {
+      this.turn(this.crowds.join(id, law, speed));
+      return;
+    }
+    this.law[id] = law;
+    this.mean[id] = law.mean;
+    this.since[id] = this.now;
+    this.speed[id] = speed;
+    this.add(id);
+    if (this.isClock[id] === 1) {
+      this.age[id] = 0;
+      this.redraw(id);
+    } else {
+      this.age[id] = this.chance.delay(law);
+      this.dueAt[id] = speed > 0 ? this.now + this.age[id]! / speed : Number.POSITIVE_INFINITY;
+    }
+  }
+
+  cancel(activity: number, subject: number): void {
+    const id = this.firstOf[activity]! + subject;
+    this.drop(id);
+    if (this.immediates.length === 0) return;
+    const waiting = this.immediates.indexOf(id);
+    if (waiting >= 0) this.immediates.splice(waiting, 1);
+  }
+
+  scale(activity: number, subject: number, speed: number): void {
+    const id = this.firstOf[activity]! + subject;
+    if (this.isInCrowd(id)) this.changeCrowd(id, speed);
+    if (this.place[id]! < 0 || this.speed[id] === speed) return;
+    if (this.isClock[id] === 1) {
+      this.age[id] = this.ageAt(id, this.now);
+      this.since[id] = this.now;
+      this.speed[id] = speed;
+      this.clockChanges++;
+      this.redraw(id);
+      return;
+    }
+    this.age[id] = Math.max(0, this.age[id]! - (this.now - this.since[id]!) * this.speed[id]!);
+    this.since[id] = this.now;
+    this.speed[id] = speed;
+    this.dueAt[id] = speed > 0 ? this.now + this.age[id]! / speed : Number.POSITIVE_INFINITY;
+  }
+
+  choose(_choice: number, _subject: number, weights: readonly number[]): number {
+    if (weights[0]! >= 1) return 0;
+    const rare = rareShare(weights);
+    if (rare === 0) return branchAt(this.chance.uniform(), weights);
+    const way = this.chance.branch(weights, rare);
+    if (isRareWay(weights[way]!)) this.surprises++;
+    return way;
+  }
+
+  mark(mark: number, subject: number): void {
+    this.listener.heard(mark, subject);
+  }
+
+  private clear(now: number): void {
+    this.now = now;
+    for (let i = 0; i < this.runs; i++) this.place[this.running[i]!] = -1;
+    this.runs = 0;
+    this.timers = 0;
+    if (this.immediates.length > 0) this.immediates.length = 0;
+  }
+
+  /** An activity is no longer pending, if it was. */
+  private drop(id: number): void {
+    if (this.place[id]! >= 0) this.remove(id);
+    else if (this.isInCrowd(id)) this.turn(this.crowds.leave(id));
+  }
+
+  private isInCrowd(id: number): boolean {
+    return this.isClock[id] === 1 && this.crowds.of[id]! >= 0;
+  }
+
+  /** One of a crowd ages at another speed from now on. */
+  private changeCrowd(id: number, speed: number): void {
+    const { crowds } = this;
+    const crowd = crowds.of[id]!;
+    if (crowds.speeds[crowd] === speed) return;
+    const law = crowds.laws[crowd]!;
+    this.turn(crowds.leave(id));
+    this.turn(crowds.join(id, law, speed));
+  }
+
+  /** A crowd has grown or shrunk. */
+  private turn(crowd: number): void {
+    const id = this.firstCrowd + crowd;
+    const { laws, speeds, counts } = this.crowds;
+    const count = counts[crowd]!;
+    if (this.place[id]! >= 0 && count === 0) this.remove(id);
+    if (count === 0) return;
+    if (this.place[id]! < 0) this.add(id);
+    else this.clockChanges++;
+    this.law[id] = laws[crowd]!;
+    this.mean[id] = laws[crowd]!.mean;
+    this.age[id] = 0;
+    this.since[id] = this.now;
+    this.speed[id] = count * speeds[crowd]!;
+    this.dueAt[id] = Number.NaN;
+  }
+
+  private add(id: number): void {
+    this.stamp[id] = ++this.sequence;
+    this.place[id] = this.runs;
+    this.running[this.runs++] = id;
+    if (this.isClock[id] === 0) this.timers++;
+    else this.clockChanges++;
+  }
+
+  private remove(id: number): void {
+    const hole = this.place[id]!;
+    const last = this.running[--this.runs]!;
+    this.running[hole] = last;
+    this.place[last] = hole;
+    this.place[id] = -1;
+    if (this.isClock[id] === 0) this.timers--;
+    else this.clockChanges++;
+  }
+
+  private settle(): void {
+    for (let fired = 0; this.immediates.length > 0; fired++) {
+      if (fired > IMMEDIATE_LIMIT) throw new Error("a loop of immediate activities: time cannot move on");
+      this.fire(this.immediates.shift()!);
+    }
+  }
+
+  private fire(id: number): void {
+    this.events++;
+    this.model.fire(this.kindOf[id]!, this.subjectOf[id]!, this.world, this);
+  }
+}

@@ -1,0 +1,226 @@
+import type { CutTimeline, PartitionHandling } from "../../../cluster/membership/isolation/partitionHandling.js";
+import { immediate } from "../../../kernel/distributions/immediate.js";
+import type { Law } from "../../../kernel/distributions/law.js";
+import { exp, expm1, log1p } from "../../../kernel/math/maths.js";
+import type { Model } from "../../../kernel/model.js";
+import { masterKey } from "../../../kernel/random/streams.js";
+import { remembered } from "../../../kernel/remembered.js";
+import { Simulation } from "../simulation.js";
+import { areCorrelated, INCIDENTS, lawOf } from "./distil.js";
+import { type IncidentEnd, playIncident } from "./incident.js";
+
+/** A platform's incident model for one kind of network cut. Without a duration the cut never ends. */
+export interface CutModels {
+  /** The servers alone. */
+  servers(lasts?: number): Model;
+  /** The servers, and the clients too if the outage lasts until they are back. */
+  whole(lasts?: number): Model;
+  readonly end: IncidentEnd;
+}
+
+/** What a platform does about one kind of network cut. */
+export interface CutTiming extends Pick<PartitionHandling, "failsOver" | "recovery"> {
+  /** The sample. Without a failover, detection stands for the point of no return. Empty if the cut is never detected. */
+  readonly trials: readonly Trial[];
+  readonly timelines: readonly CutTimeline[];
+  /** No cut that lasts longer than this many seconds needs to be tried to see the service come back without a failover. */
+  readonly longestHarmless: number;
+}
+
+/** One trial, in seconds from the cut. */
+interface Trial {
+  readonly detected: number;
+  readonly noReturn: number;
+  readonly over: number;
+}
+
+const TRIALS = 1024;
+/** Number of durations, evenly spaced up to the longest failover, among which the point of no return is searched. */
+const GRID = 256;
+/** Number of classes by decision time, where recovery depends on it. */
+const CLASSES = 8;
+/** Where there is never a failover, cuts longer than this many seconds are taken to end alike. */
+const LONG_CUT = 600;
+
+const simulate = (model: Model): Simulation => new Simulation(model, masterKey("cuts"));
+
+/**
+ * Samples the timing of a cut from a platform's incident model, with a fixed seed. The model is treated as a black box: each trial is
+ * replayed with common random numbers under cuts of different durations, to find the shortest that still causes a failover.
+ */
+export function distilCut({ servers, whole, end }: CutModels): CutTiming {
+  const endless = simulate(whole());
+  const incidents = Array.from({ length: TRIALS }, (_, trial) => playIncident(endless, trial, end));
+  const detections = incidents.map(({ detected }) => detected).filter((time) => !Number.isNaN(time));
+  const failovers = [...incidents.entries()].filter(([, incident]) => !Number.isNaN(incident[end]));
+  if (2 * failovers.length < TRIALS) {
+    const trials =
+      2 * detections.length < TRIALS ? [] : detections.map((time) => ({ detected: time, noReturn: time, over: time }));
+    const longestHarmless = Math.max(LONG_CUT, 2 * Math.max(0, ...detections));
+    return { failsOver: false, recovery: immediate(), longestHarmless, trials, timelines: buildTimelines(trials) };
+  }
+
+  const step = Math.max(...failovers.map(([, { restored }]) => restored)) / GRID;
+  const lasting = remembered((cut: number) => simulate(servers(cut * step)));
+  let [steps, lag] = [0, 0];
+  const trials = failovers.map(([trial, incident]): Trial => {
+    const { detected, [end]: over } = incident;
+    const failsOver = (cut: number) => !playIncident(lasting(cut), trial).kept;
+    const detectedStep = Math.ceil(detected / step);
+    // It usually follows detection by as much as in the trial before, or comes at the same time as there.
+    steps = findFirst(failsOver, [detectedStep + lag, steps]);
+    lag = steps - detectedStep;
+    return { detected, noReturn: lag === 0 ? detected : Math.min(over, (steps - 0.5) * step), over };
+  });
+  return {
+    failsOver: true,
+    recovery: lawOf(trials.map(recoveryIn)),
+    longestHarmless: Math.max(...trials.map(({ noReturn }) => noReturn)),
+    trials,
+    timelines: buildTimelines(trials),
+  };
+}
+
+/** The first of 1 to GRID for which a monotone predicate holds. The guesses are tried first, then it bisects. */
+function findFirst(holds: (steps: number) => boolean, guesses: readonly number[]): number {
+  let [below, first] = [0, GRID];
+  const probe = (steps: number): void => {
+    if (steps <= below || steps >= first) return;
+    if (holds(steps)) first = steps;
+    else below = steps;
+  };
+  for (const guess of guesses) for (const near of [guess, guess - 1]) probe(near);
+  while (first - below > 1) probe((below + first) >> 1);
+  return first;
+}
+
+const decisionIn = ({ detected, noReturn }: Trial): number => Math.max(detected, noReturn);
+const recoveryIn = (trial: Trial): number => Math.max(0, trial.over - decisionIn(trial));
+
+const UNDETECTED: CutTimeline = { share: 1, commitsFirst: false, recovery: immediate() };
+
+function buildTimelines(trials: readonly Trial[]): CutTimeline[] {
+  if (trials.length === 0) return [UNDETECTED];
+  const commitsFirst = ({ noReturn, detected }: Trial) => noReturn < detected;
+  return [trials.filter((trial) => !commitsFirst(trial)), trials.filter(commitsFirst)]
+    .flatMap(splitIfCorrelated)
+    .map((some) => summarize(some, some.length / trials.length, commitsFirst(some[0]!)));
+}
+
+function splitIfCorrelated(trials: readonly Trial[]): Trial[][] {
+  if (trials.length === 0) return [];
+  const sorted = trials.toSorted((a, b) => decisionIn(a) - decisionIn(b));
+  const pairs = sorted.map((trial) => ({ detection: decisionIn(trial), recovery: recoveryIn(trial) }));
+  const count = areCorrelated(pairs) ? CLASSES : 1;
+  const border = (i: number) => Math.floor((i * sorted.length) / count);
+  return Array.from({ length: count }, (_, i) => sorted.slice(border(i), border(i + 1)));
+}
+
+function summarize(trials: readonly Trial[], share: number, commitsFirst: boolean): CutTimeline {
+  const second = lawOf(trials.map(({ detected, noReturn }) => Math.abs(detected - noReturn)));
+  return {
+    share,
+    first: lawOf(trials.map(({ detected, noReturn }) => Math.min(detected, noReturn))),
+    second: second.kind === "immediate" ? undefined : second,
+    commitsFirst,
+    recovery: lawOf(trials.map(recoveryIn)),
+  };
+}
+
+/** Faults with one outcome: their share, their duration, and the timelines that they follow. */
+export interface SampledOutcome {
+  readonly share: number;
+  readonly repair: Law;
+  readonly timelines: readonly CutTimeline[];
+}
+
+/** Faults that last this many times as long as the platform takes, on average, are no close race. */
+const FAR_LONGER = 50;
+/** An outcome with a smaller share is left out. */
+const NEGLIGIBLE = 1e-9;
+
+/**
+ * Divides the faults of a given duration into those that end before the point of no return and those that do not, with the conditional
+ * distributions of both. Returns undefined if the race is not close, or if the platform never acts.
+ */
+export function splitByOutcome({ trials }: CutTiming, duration: Law): SampledOutcome[] | undefined {
+  const deadline = trials.length > 0 ? lawOf(trials.map(({ noReturn }) => noReturn)) : undefined;
+  if (!deadline || duration.mean > FAR_LONGER * deadline.mean) return undefined;
+  const outlasts = (time: number) => exp(-duration.cumulativeHazard(time));
+  const share = trials.reduce((sum, { noReturn }) => sum + outlasts(noReturn), 0) / trials.length;
+  const durations = listQuantiles(duration, 1, INCIDENTS);
+  const isBrief = (time: number) => exp(-deadline.cumulativeHazard(time));
+  const given = (own: number, weight: (time: number) => number): Law => {
+    const sample = own < 1 ? resample(durations, weight) : [];
+    return sample.length > 0 ? lawOf(sample) : duration;
+  };
+  const brief = (): SampledOutcome => {
+    const isEverDetected = trials.some(({ detected, noReturn }) => detected < noReturn && outlasts(detected) > 0);
+    const first = isEverDetected ? lawOf(trials.map(({ detected }) => detected)) : undefined;
+    return {
+      share: 1 - share,
+      repair: given(1 - share, isBrief),
+      timelines: [{ ...UNDETECTED, first, outcome: "brief" }],
+    };
+  };
+  const lasting = (): SampledOutcome => ({
+    share,
+    repair: given(share, (time) => 1 - isBrief(time)),
+    timelines: buildTimelines(resample(trials, ({ noReturn }) => outlasts(noReturn))).map((one) => ({
+      ...one,
+      outcome: "lasting",
+    })),
+  });
+  if (share < NEGLIGIBLE) return [{ ...brief(), share: 1 }];
+  return share > 1 - NEGLIGIBLE ? [{ ...lasting(), share: 1 }] : [brief(), lasting()];
+}
+
+/** Systematic resampling: as many items again, each as often as its weight says. Empty if all weights are zero. */
+function resample<Item>(items: readonly Item[], weigh: (item: Item) => number): Item[] {
+  const weights = items.map(weigh);
+  const total = weights.reduce((sum, weight) => sum + weight, 0);
+  const sample: Item[] = [];
+  let cumulative = 0;
+  for (const [i, item] of items.entries()) {
+    cumulative += weights[i]!;
+    while ((sample.length + 0.5) * total < cumulative * items.length) sample.push(item);
+  }
+  return sample;
+}
+
+/** Quantiles tried of each distribution of durations, and trials for each of them. */
+const QUANTILES = 16;
+const TRIALS_EACH = 32;
+
+/**
+ * Samples the time from the end of a cut that caused no failover until the service is back. That depends on how long the cut was, as
+ * clients back off, so it is sampled under the durations that the scenario's cuts have.
+ */
+export function distilResumption(
+  { whole, end }: CutModels,
+  { longestHarmless, failsOver }: CutTiming,
+  durations: readonly Law[],
+): PartitionHandling["resumption"] {
+  const undetected: number[] = [];
+  const detected: number[] = [];
+  const lasting = remembered((lasts: number) => simulate(whole(lasts)));
+  const tried = durations.flatMap((duration) =>
+    listQuantiles(duration, failsOver ? -expm1(-duration.cumulativeHazard(longestHarmless)) : 1, QUANTILES),
+  );
+  for (const [i, duration] of tried.entries()) {
+    const lasts = Math.min(duration, longestHarmless);
+    for (let trial = 0; trial < TRIALS_EACH; trial++) {
+      const incident = playIncident(lasting(lasts), i * TRIALS_EACH + trial, end);
+      if (!incident.kept || Number.isNaN(incident[end])) continue;
+      (incident.detected < lasts ? detected : undetected).push(Math.max(0, incident[end] - lasts));
+    }
+  }
+  const orElse = (own: number[], other: number[]): Law => lawOf(own.length > 0 ? own : other.length > 0 ? other : [0]);
+  return { undetected: orElse(undetected, detected), detected: orElse(detected, undetected) };
+}
+
+/** Evenly spaced quantiles of the lower part of a distribution, which has the given probability; none if that is zero. */
+function listQuantiles(distribution: Law, part: number, count: number): number[] {
+  if (part === 0) return [];
+  return Array.from({ length: count }, (_, i) => distribution.inverseHazard(-log1p((-part * (i + 0.5)) / count)));
+}

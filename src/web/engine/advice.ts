@@ -1,0 +1,65 @@
+import { loadCatalogue } from "../../api/catalogue.js";
+import { complaintOf, fieldOf, scenarioText } from "../../api/init/answers.js";
+import { STEPS, type Step } from "../../api/init/steps.js";
+import { InputProblems } from "../../api/inputProblems.js";
+import { printableAnswer } from "../../input/diagnostics/printable.js";
+import type { Field } from "../../input/yaml/commentedYaml.js";
+import { plan } from "../../planner/plan.js";
+import { advice, briefPlan, obstacles } from "../../report/plan/planText.js";
+import { scenarioText as advisedText } from "../../report/plan/scenarioText.js";
+import { PLAIN } from "./draft.js";
+
+export interface Asked extends Pick<Step, "question" | "answer"> {
+  readonly name: string;
+  readonly complaint: string | undefined;
+}
+
+/** The questions of `hasim init` that these answers bring up, and the scenario that they make. */
+export function questionsAfter(given: Readonly<Record<string, string>>): { questions: Asked[]; needs: string } {
+  const answers = new Map<string, string>();
+  const fields: Field[] = [];
+  const questions: Asked[] = [];
+  for (const step of STEPS.plan) {
+    if (step.when && !step.when(answers)) continue;
+    const { question, answer, needed } = step;
+    const name = step.path.join(".");
+    const text = given[name]?.trim();
+    const missing = needed && `it takes an answer, such as ${answer}`;
+    const complaint = text ? complaintOf("plan", [...fields, fieldOf(step, text)]) : missing;
+    questions.push({ name, question, answer, complaint });
+    if (!text || complaint) continue;
+    answers.set(name, text);
+    fields.push(fieldOf(step, text));
+  }
+  return { questions, needs: scenarioText("plan", fields) };
+}
+
+export interface Advice {
+  readonly needs: string;
+  readonly sentence: string;
+  readonly lists: readonly (readonly [title: string, items: readonly string[]])[];
+  /** What `hasim plan` prints. */
+  readonly text: string;
+  /** The design that is advised; null where none does what is asked. */
+  readonly scenario: string | null;
+}
+
+/** @throws InputProblems */
+export function adviceFor(needs: string): Advice {
+  const planned = plan({ text: needs, fileName: "needs.yaml", catalogue: loadCatalogue(), overrides: {} });
+  if ("problems" in planned) throw new InputProblems(planned.problems);
+  const { recommendation, obstacle } = planned;
+  const lists = Object.entries({
+    Why: recommendation?.reasons ?? [],
+    "This would change if": recommendation?.wouldChangeIf.map(({ text }) => text) ?? [],
+    "What stands in the way": obstacles(planned),
+    "What would be enough": obstacle?.relaxations.map(({ text }) => text) ?? [],
+  }).filter(([, items]) => items.length > 0);
+  return {
+    needs,
+    sentence: advice(planned),
+    lists,
+    text: briefPlan(printableAnswer(planned), PLAIN),
+    scenario: advisedText(planned),
+  };
+}

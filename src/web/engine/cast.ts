@@ -1,0 +1,105 @@
+import type { Design } from "../../architectures/architecture.js";
+import { nodeName } from "../../cluster/trace/storyWords.js";
+import type { ExperimentResult, Lane } from "../../results/drill.js";
+import { nodesNamed } from "../../scenario/drill/experiment.js";
+import type { Question } from "../../study/answer.js";
+import type { Draft } from "./draft.js";
+
+/** A node on the stage. */
+export interface Actor extends Lane {
+  /** The places that it stands in, the outermost first. */
+  readonly places: readonly Place[];
+  /** 0 where nobody counts them. */
+  readonly votes: number;
+  /** The faults that hit it, in seconds; `found` is null of one that nobody noticed. */
+  readonly hits: readonly { kind: string; from: number; to: number; found: number | null }[];
+}
+
+export interface Place {
+  readonly name: string;
+  /** What a fault names to strike all in it. */
+  readonly target: string | readonly string[];
+}
+
+/** Who and what is on the stage. */
+export interface Cast {
+  readonly actors: readonly Actor[];
+  readonly witness: boolean;
+  readonly fencing: boolean;
+  readonly data: string;
+}
+
+/** Of more nodes those are drawn to which most happens. */
+const MOST_DRAWN = 18;
+
+const DATA: Readonly<Record<Design["recoveryPoint"], string>> = {
+  shared: "shared storage",
+  replicas: "a copy on each member",
+  copy: "a copy that follows",
+  backup: "a backup",
+  checkpoint: "checkpoints",
+  none: "no second copy",
+};
+
+export function castOf({ scenario, design }: Question, { lanes, faults }: ExperimentResult, cluster: Draft): Cast {
+  const { spec, experiment } = scenario;
+  const places = placesOf(spec, cluster);
+  const hasQuorum = lanes.some(({ name }) => name === "quorum");
+  const hits = faults.map(({ at, kind, target, detectedAfter }) => {
+    const asked = experiment!.faults.findLast((one) => one.kind === kind && (one.at === at || one.every));
+    const found = detectedAfter === null ? null : at + detectedAfter;
+    return { nodes: target.split(", "), kind, from: at, to: at + (asked?.lasts ?? Number.POSITIVE_INFINITY), found };
+  });
+  const actors = lanes
+    .flatMap(({ name, spans }) => nodesOf(name).map((node) => ({ node, spans })))
+    .sort((a, b) => b.spans.length - a.spans.length)
+    .slice(0, MOST_DRAWN)
+    .sort((a, b) => a.node - b.node)
+    .map(({ node, spans }) => ({
+      name: nodeName(node),
+      spans,
+      places: places.filter(({ nodes }) => nodes.includes(node)),
+      votes: hasQuorum ? (spec.quorum?.votes?.[node] ?? 1) : 0,
+      hits: hits.filter(({ nodes }) => nodes.includes(nodeName(node))),
+    }));
+  return {
+    actors,
+    witness: spec.quorum?.witness !== undefined,
+    fencing: spec.fencing !== undefined,
+    data: scenario.state === "stateless" ? "no data of its own" : DATA[design.recoveryPoint],
+  };
+}
+
+const range = (first: number, end: number): number[] => Array.from({ length: end - first }, (_, i) => first + i);
+
+/** The nodes of a lane, "node-2 to node-5", by number from 0. */
+function nodesOf(lane: string): number[] {
+  const [first, last = first] = lane.split(" to ").flatMap((word) => nodesNamed(word, {}));
+  return first === undefined ? [] : range(first, last + 1);
+}
+
+/** Failure domains, the zones of an experiment and the racks of the network, those around others first. */
+function placesOf(
+  { sites = [], network }: Question["scenario"]["spec"],
+  cluster: Draft,
+): (Place & { nodes: number[] })[] {
+  const place = (name: string, nodes: number[], isZone: boolean) => ({
+    name,
+    nodes,
+    target: isZone ? `zone:${name}` : nodes.map(nodeName),
+  });
+  const zones = Object.entries<string[]>(cluster.experiment?.zones ?? {});
+  const racks = cluster.network?.racks ? network!.racks : [];
+  const before = (rack: number) => racks.slice(0, rack).reduce((sum, { nodes }) => sum + nodes, 0);
+  return [
+    ...sites.map(({ name, first, end }) => place(name, range(first, end), cluster.sites !== undefined)),
+    ...zones.map(([name, words]) =>
+      place(
+        name,
+        words.flatMap((word) => nodesNamed(word, {})),
+        true,
+      ),
+    ),
+    ...racks.map(({ name }, i) => place(name, range(before(i), before(i + 1)), false)),
+  ].filter(({ name }, i, all) => all.findIndex((other) => other.name === name) === i);
+}

@@ -1,0 +1,224 @@
+import { InputProblems, problemsIn } from "../../api/inputProblems.js";
+import { ARCHITECTURES, architectureNamed } from "../../architectures/registry.js";
+import { sitesWithNodes } from "../../cluster/site/sitesSpec.js";
+import { spansSites } from "../../cluster/traits.js";
+import { PLATFORMS, type Platform, platformNamed } from "../../platforms/registry.js";
+import { valueAt } from "../../scenario/document.js";
+import { ENVIRONMENTS } from "../../scenario/environment/environmentSchema.js";
+import { overlaid } from "../../scenario/overrides.js";
+import { rewritten } from "../../scenario/rewritten.js";
+import type { Scenario } from "../../scenario/scenario.js";
+import { type Draft, draftOf, read, requireSound } from "./draft.js";
+
+/** Something of the design that can be set: chosen from options, slid through a range, or written as in a scenario. */
+export interface Control {
+  /** One of `SETTERS`, or the path of a field. */
+  readonly name: string;
+  readonly label: string;
+  readonly value: string;
+  readonly options?: readonly string[];
+  readonly range?: { readonly min: number; readonly max: number; readonly step: number; readonly unit: string };
+  /** What holds while nothing is written, or an example. */
+  readonly hint?: string | undefined;
+  /** Why it cannot be set here. */
+  readonly fixed?: string | undefined;
+}
+
+const NONE = "none";
+/** The choice of no `environment:` key, with which a typical one counts only in the forecast. */
+const TYPICAL = "forecast only";
+const WITNESS = "with a witness";
+/** Of a stack these are said once, beside its services. */
+const OF_THE_WHOLE = ["seed", "downtimeCost", "environment"];
+
+/** Seconds of silence after which a node is taken for dead. */
+export function timeoutOf({ experiment }: Scenario): number {
+  const { heartbeats, detection } = experiment!;
+  return Number((heartbeats ? heartbeats.every * heartbeats.misses : detection.mean).toPrecision(6));
+}
+
+/** The controls of the cluster on the stage, the six that matter most first. */
+export function controlsOf(scenario: Scenario, cluster: Draft, whole: Draft): Control[] {
+  const { architecture, spec, platform, assumptions, experiment } = scenario;
+  const design = architectureNamed(architecture)!;
+  const choice = (name: string, label: string, value: string, options: readonly string[]): Control => ({
+    name,
+    label,
+    value,
+    options: [...new Set([...options, value])],
+  });
+  const slider = (name: string, label: string, value: number, max: number, step = 1, unit = ""): Control => ({
+    name,
+    label,
+    value: String(value),
+    range: { min: step, max: Math.max(max, value), step, unit },
+  });
+  const field = (name: string, label: string, example?: string): Control => ({
+    name,
+    label,
+    value: inOneLine(valueAt(OF_THE_WHOLE.includes(name) ? whole : cluster, name.split("."))),
+    hint: [...assumptions, ...(platform?.assumptions ?? [])].find(({ what }) => what === name)?.value ?? example,
+  });
+  const running = (Object.keys(PLATFORMS) as Platform[]).filter((name) =>
+    platformNamed(name).runs.some((trait) => design[trait]),
+  );
+  const sites = sitesWithNodes(spec.sites ?? []).length;
+  const beat = experiment!.heartbeats?.every ?? 1;
+  const usual = design.majorityDecides ? "majority" : NONE;
+  const quorum = cluster.quorum?.witness ? WITNESS : (spec.quorum?.policy ?? usual);
+  const settings = platform ? Object.keys(platformNamed(platform.name).settings.shape) : [];
+  return [
+    choice(
+      "architecture",
+      "Architecture",
+      architecture,
+      ARCHITECTURES.map(({ name }) => name),
+    ),
+    choice("platform", "Platform", platform?.name ?? NONE, [NONE, ...running.sort()]),
+    {
+      ...slider("nodes", "Nodes", spec.nodes, Math.max(12, 2 * design.defaultNodes)),
+      fixed: design.defaultNodes === 1 ? "one, in this architecture" : undefined,
+    },
+    {
+      name: "sites",
+      label: "Sites",
+      value: String(sites),
+      range: { min: 0, max: Math.max(4, sites), step: 1, unit: "" },
+      fixed: whole.stack && "the stack's",
+    },
+    {
+      ...slider("timeout", "Time-out", timeoutOf(scenario), 20 * beat, beat, " s"),
+      fixed: platform && "the platform's, under More settings",
+    },
+    choice("environment", "Environment", whole.environment ?? TYPICAL, [TYPICAL, ...ENVIRONMENTS]),
+    choice("quorum", "Quorum", quorum, [usual, "majority", WITNESS]),
+    choice("fencing", "Fencing", cluster.fencing ? "on" : NONE, [NONE, "on"]),
+    field("takeover", "A takeover lasts"),
+    field("coverage", "Takeovers that work"),
+    choice("stalls", "Short freezes", cluster.stalls ? `every ${inOneLine(cluster.stalls.every)}` : "never", [
+      "never",
+      "every 30d",
+      "every 7d",
+      "every 1d",
+    ]),
+    field("network.loss", "Heartbeats lost", "such as 0.5%"),
+    field("repairContract", "Repair contract"),
+    field("downtimeCost", "An outage costs", "such as $500/min"),
+    field("seed", "Seed", "1"),
+    ...settings.map((name) => field(`platform.settings.${name}`, `${platform?.name}: ${name}`)),
+  ];
+}
+
+const inOneLine = (value: unknown = ""): string => (typeof value === "object" ? JSON.stringify(value) : String(value));
+
+const shareOf = (nodes: number, places: number, i: number): number =>
+  Math.floor(nodes / places) + (i < nodes % places ? 1 : 0);
+
+/** Deals nodes out evenly to the places that have some. */
+function spread(nodes: number, places: Draft[] = []): void {
+  const innermost = (all: Draft[]): Draft[] => all.flatMap((one) => (one.inside ? innermost(one.inside) : [one]));
+  const used = innermost(places).filter((one) => one.nodes > 0);
+  for (const [i, place] of used.entries()) place.nodes = shareOf(nodes, used.length, i);
+}
+
+function setNodes(cluster: Draft, nodes: number): void {
+  cluster.nodes = nodes;
+  const empty = cluster.sites?.filter((site: Draft) => site.nodes === 0);
+  spread(nodes, cluster.sites);
+  // A site that loses its last node goes; one that never had any may hold a witness.
+  cluster.sites = cluster.sites?.filter((site: Draft) => site.nodes !== 0 || empty.includes(site));
+  spread(nodes, cluster.network?.racks);
+  if (cluster.in && !Array.isArray(cluster.in)) cluster.in = Object.keys(cluster.in);
+}
+
+/** Controls that are more than one field. `now` is the cluster as it is played. */
+const SETTERS: Readonly<Record<string, (cluster: Draft, value: string, now: Scenario) => void>> = {
+  architecture(cluster, name) {
+    cluster.architecture = name;
+    setNodes(cluster, architectureNamed(name)!.defaultNodes);
+  },
+  platform(cluster, name) {
+    cluster.platform = name === NONE ? undefined : { name };
+  },
+  environment(whole, name) {
+    whole.environment = name === TYPICAL ? undefined : name;
+  },
+  nodes: (cluster, value) => setNodes(cluster, Number(value)),
+  sites(cluster, value, { spec, architecture }) {
+    const length = Number(value);
+    const there: Draft[] = (cluster.sites ?? []).filter(({ nodes }: Draft) => nodes !== 0);
+    const empty: Draft[] = (cluster.sites ?? []).filter(({ nodes }: Draft) => nodes === 0);
+    const kind = there[0]?.kind ?? (spansSites(architectureNamed(architecture)!) ? "region" : "zone");
+    const sites = Array.from({ length }, (_, i) => there[i] ?? { name: `${kind} ${i + 1}`, kind, nodes: 1 });
+    cluster.sites = length > 0 ? [...sites, ...empty] : undefined;
+    setNodes(cluster, Math.max(spec.nodes, length));
+  },
+  timeout(cluster, value, { experiment }) {
+    const every = experiment!.heartbeats?.every;
+    cluster.detection = every
+      ? {
+          heartbeat: { ...cluster.detection?.heartbeat, every: `${every}s`, misses: Math.round(Number(value) / every) },
+        }
+      : `${value}s`;
+  },
+  quorum(cluster, value) {
+    cluster.quorum =
+      value === NONE ? undefined : value === WITNESS ? { policy: "majority", witness: {} } : { policy: value };
+  },
+  fencing(cluster, value) {
+    cluster.fencing = value === NONE ? undefined : {};
+  },
+  stalls(cluster, value) {
+    const [, every] = value.split("every ");
+    cluster.stalls = every && { lasts: { exponential: "3s" }, ...cluster.stalls, every };
+  },
+  /** Against a split brain: only a majority goes on, and only once the others are off. */
+  guard(cluster, _, { spec }) {
+    cluster.quorum = { policy: "majority", stop: "immediate", ...(spec.nodes % 2 === 0 && { witness: {} }) };
+    cluster.fencing ??= {};
+  },
+};
+
+/** Takes a field away, and the blocks that it leaves empty. */
+function remove(block: Draft, [key, ...rest]: readonly string[]): void {
+  if (rest.length > 0 && block[key]) remove(block[key], rest);
+  if (rest.length === 0 || Object.keys(block[key] ?? {}).length === 0) delete block[key];
+}
+
+function setField(block: Draft, path: string, value: string): void {
+  if (value.trim() === "") return remove(block, path.split("."));
+  const { data, problems } = overlaid(block, { [path]: value });
+  if (problems.length > 0) throw new InputProblems(problems);
+  Object.assign(block, data);
+}
+
+/**
+ * A scenario with one control set, and the sections that had to go as another architecture has no use for them.
+ * @param drill the text of the cluster as it is played. @throws InputProblems
+ */
+export function withControl(text: string, service: string | undefined, drill: string, name: string, value: string) {
+  // What was expected held for another design.
+  const { expect, ...whole } = draftOf(text);
+  const cluster: Draft = service === undefined || OF_THE_WHOLE.includes(name) ? whole : whole.stack.services[service];
+  if (Object.hasOwn(SETTERS, name)) SETTERS[name](cluster, value, read(drill).scenario);
+  else setField(cluster, name, value);
+  const dropped: string[] = [];
+  for (;;) {
+    const scenario = rewritten(whole, text);
+    try {
+      requireSound(read(scenario));
+      return { scenario, dropped };
+    } catch (error) {
+      const problems = problemsIn(error);
+      const mayGo = (key: string) =>
+        key === "experiment" || (name === "architecture" && key !== name && key !== "nodes");
+      const unfit = problems
+        .flatMap(({ path }) => path.split(/\W+/))
+        .find((key) => mayGo(key) && cluster[key] !== undefined);
+      if (unfit === undefined)
+        throw new InputProblems(problems.map((one) => ({ ...one, file: "Not changed:", line: undefined })));
+      delete cluster[unfit];
+      dropped.push(unfit);
+    }
+  }
+}

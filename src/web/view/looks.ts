@@ -1,0 +1,31 @@
+import type { LaneState } from "../../cluster/trace/lanes.js";
+import type { RequestsSpan } from "../../results/drill.js";
+
+/** The class that paints a state, and the sign that tells it without colour. */
+export const LOOKS: Readonly<Record<LaneState, readonly [tone: string, sign: string]>> = {
+  serves: ["good", "✓"],
+  "one of two writers": ["alarm", "!!"],
+  "stands by": ["idle", "○"],
+  "takes over": ["busy", "↑"],
+  "may not serve": ["doubt", "–"],
+  reconciles: ["busy", "⇄"],
+  suspected: ["doubt", "?"],
+  "to be fenced": ["doubt", "↯"],
+  "failed, unseen": ["doubt", "?"],
+  failed: ["bad", "✕"],
+  restarts: ["busy", "↻"],
+  whole: ["idle", "✓"],
+  divided: ["doubt", "✕"],
+  held: ["idle", "✓"],
+  lost: ["bad", "✕"],
+  "one at most": ["idle", "✓"],
+  "two at once": ["alarm", "!!"],
+};
+
+/** What clients feel of a stretch of time. */
+export function felt({ offered, failed, queued }: RequestsSpan): { tone: string; text: string } {
+  const lost = offered > 0 ? Math.round((100 * failed) / offered) : 0;
+  if (lost === 100) return { tone: "bad", text: "✕ failed" };
+  if (failed > 1e-9 * offered) return { tone: "doubt", text: `✕ ${lost || "under 1"} % failed` };
+  return queued > 0 ? { tone: "doubt", text: "… waiting" } : { tone: "good", text: "✓ served" };
+}

@@ -1,0 +1,44 @@
+import { sum } from "../input/format/numbers.js";
+import { said } from "../input/format/said.js";
+import { roughDuration } from "../input/units/duration.js";
+import type { Figures } from "./engine/figures.js";
+
+/** 7.7 s; from a minute on 1:07.7 and 2:01:07.7. */
+export function clock(moment: number): string {
+  const tenths = Math.round(10 * moment);
+  const seconds = ((tenths % 600) / 10).toFixed(1);
+  const minutes = Math.floor(tenths / 600);
+  if (minutes === 0) return `${seconds} s`;
+  const front = minutes < 60 ? minutes : `${Math.floor(minutes / 60)}:${String(minutes % 60).padStart(2, "0")}`;
+  return `${front}:${seconds.padStart(4, "0")}`;
+}
+
+export const twoDigits = (value: number): number => Number(value.toPrecision(2));
+
+/** What one design has more or less of than another. */
+export function difference(before: Figures, now: Figures): string {
+  if (Boolean(before.forecast?.isModeled) !== Boolean(now.forecast?.isModeled))
+    return `the figures now ${now.forecast?.isModeled ? "include" : "leave out"} the environment`;
+  const [was, is] = [before.downtimePerYear, now.downtimePerYear];
+  const down = was.mean === null || is.mean === null ? 0 : is.mean - was.mean;
+  const overlap = was.low <= is.high && is.low <= was.high;
+  // Between rough figures not even the sign of a small difference is known.
+  const isEarly = overlap && !(before.printed && now.printed);
+  const doubt = overlap ? " (the intervals overlap)" : "";
+  const failovers = now.falseFailovers - before.falseFailovers;
+  // Designs that carry different numbers of services are compared per service, as their downtime is.
+  const isPerService = now.services !== before.services;
+  const price = ({ cost, services }: Figures): number => cost.infrastructure / (isPerService ? services : 1);
+  const money = price(now) - price(before);
+  const parts = said(
+    Math.abs(failovers) >= 0.01 &&
+      `${twoDigits(Math.abs(failovers))} ${failovers > 0 ? "more" : "fewer"} false failovers a year`,
+    isEarly
+      ? "downtime too close to tell yet"
+      : down !== 0 && `${roughDuration(Math.abs(down))} ${down > 0 ? "more" : "less"} downtime a year${doubt}`,
+    Math.abs(money) >= 1 &&
+      `${sum(Math.abs(money), now.cost.currency)} a year ${money > 0 ? "more expensive" : "cheaper"}${isPerService ? " per service" : ""}`,
+    now.services !== before.services && `services: ${now.services} instead of ${before.services}`,
+  );
+  return parts.join(", ") || "no difference seen";
+}

@@ -1,0 +1,186 @@
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { beforeAll, describe, expect, test } from "vitest";
+import { shardOf } from "../../../src/cli/flags/shardFlags.js";
+import { canonical } from "../../../src/cli/parallel/part.js";
+import { hashOf } from "../../../src/parallel/order.js";
+import { hasim, somewhere } from "../hasim.js";
+import { expectAsOneRun, type Files, shardsOf } from "./shardsOf.js";
+
+const SCENARIO = "title: Zürich\ndrill: {platform: rds, fault: hostLoss, trials: 60}\n";
+const files = { "s.yaml": SCENARIO };
+const DRILL = "drill s.yaml";
+
+test("a merged drill is one drill, and so is its exit code", () =>
+  expectAsOneRun(`${DRILL} --threshold ttr<1s`, ["--junit a.xml", "--json"], { files, code: 1 }));
+
+test("a sweep may have more shards than cells", () =>
+  expectAsOneRun("sweep n+1 --vary nodes=3,4 --method crude --replications 2", ["--csv a.csv"], { shards: 3 }));
+
+describe("parts", () => {
+  let [first, second, whole] = ["", "", ""];
+  beforeAll(async () => {
+    [first = "", second = ""] = Object.values(await shardsOf(DRILL, 2, files));
+    whole = (await hasim(DRILL.split(" "), files)).stdout;
+  });
+  const merge = (parts: Files, ...flags: string[]) => hasim(["merge", ...Object.keys(parts), ...flags], parts);
+  const refusal = async (parts: Files, ...flags: string[]) => {
+    const done = await merge(parts, "--junit", "a.xml", ...flags);
+    expect(done).toMatchObject({ code: 2, stdout: "", files: Object.keys(parts) });
+    return done.stderr;
+  };
+  /** With a checksum that fits. */
+  const changed = (text: string, changes: object) => {
+    const part = { ...JSON.parse(text), ...changes, sha256: undefined };
+    return JSON.stringify({ ...part, sha256: hashOf(canonical(part)) });
+  };
+  const reversed = (_: string, value: unknown) =>
+    value?.constructor === Object ? Object.fromEntries(Object.entries(value).reverse()) : value;
+
+  test.each<[string, (text: string) => string | Buffer]>([
+    ["BOM and CRLF", (text) => `\uFEFF${text.replaceAll("\n", "\r\n")}`],
+    ["UTF-16", (text) => Buffer.from(`\uFEFF${text}`, "utf16le")],
+    ["one line, in ASCII", (text) => JSON.stringify(JSON.parse(text)).replace("ü", "\\u00fc")],
+    ["keys in another order", (text) => JSON.stringify(JSON.parse(text), reversed, 4)],
+  ])("may be saved again: %s", async (_, saved) => {
+    const folder = somewhere();
+    writeFileSync(join(folder, "a"), saved(first));
+    expect(await hasim(["merge", "a", "b"], { b: second }, folder)).toMatchObject({
+      code: 0,
+      stdout: whole,
+      stderr: "",
+    });
+  });
+
+  test.each([".", "part-*.json", "part-?.json", "ci", "ci/*", "ci/*/*.json"])("are found by %s", async (word) => {
+    const folder = somewhere();
+    for (const name of ["ci/1", "ci/2"]) mkdirSync(join(folder, name), { recursive: true });
+    const parts = { "part-1.json": first, "part-2.json": second, "ci/1/p.json": first, "ci/2/p.json": second };
+    const done = await hasim(["merge", word], { ...parts, "answer.json": "", "other.json": "{}" }, folder);
+    expect(done).toMatchObject({ code: 0, stdout: whole, stderr: "" });
+  });
+
+  test.each([".", "part-*.json"])("are missed in %s", async (word) =>
+    expect((await hasim(["merge", word], { "other.json": "{}" })).stderr).toContain(`${word}: there is no part`),
+  );
+
+  test("in a folder are not written over", async () => {
+    const done = await hasim(["merge", ".", "--evidence", "a.json"], { "a.json": first, "b.json": second });
+    expect(done.stderr).toContain("a.json: is read, and --evidence would write over it");
+  });
+
+  test("count once", async () =>
+    expect(await merge({ a: first, b: second, c: second })).toMatchObject({
+      code: 0,
+      stdout: whole,
+      stderr: "c: is doubled: b is shard 2/2 too; it counts once\n",
+    }));
+
+  test("may come from a scenario with other line ends", async () => {
+    const parts = await shardsOf(DRILL, 2, { "s.yaml": SCENARIO.replaceAll("\n", "\r\n") });
+    expect((await merge({ ...parts, "part-1.json": first })).stdout).toBe(whole);
+  });
+
+  test("that are of no use are all named at once", async () => {
+    const foreign = await shardsOf(`${DRILL} --seed 7`, 1, { "s.yaml": `${SCENARIO}# later\n` });
+    const said = await refusal({
+      a: first,
+      b: second.slice(0, -200),
+      c: first.replace('"shard": 1', '"shard": 2'),
+      d: changed(second, { build: "0.1.9+abc" }),
+      e: changed(second, { format: "part 2.0" }),
+      f: changed(second, { shards: 1e12 }),
+      g: "",
+      h: SCENARIO,
+      i: foreign["part-1.json"]!,
+    });
+    expect(said.trim().split("\n")).toEqual(
+      [
+        "b: is damaged",
+        "c: is damaged",
+        "d: was written by hasim 0.1.9+abc",
+        "e: is of part format 2.0",
+        "f: is damaged",
+        "g: is empty or no part",
+        "h: is empty or no part",
+        'i: is foreign: it differs from a in the number of shards ("1" against "2"), the text of the scenario, --seed ("7" against none)',
+        "shard 2/2 is missing; run it with --shard 2/2",
+      ].map((line) => expect.stringContaining(line)),
+    );
+  });
+
+  test("take the flags of their command only", async () =>
+    expect(await refusal({ a: first, b: second }, "--csv", "a.csv", "--since", "2024-01-01")).toMatch(
+      /--csv: is no flag of drill.*\n--since: /,
+    ));
+
+  test.each(["own", "own/out/of/reach.yaml"])("name no file that is read or written: %s", async (name) => {
+    const flags = {
+      junit: "x.xml",
+      evidence: "x.json",
+      report: "x.html",
+      chart: "x.svg",
+      keep: "x",
+      out: "x.json",
+      history: "own",
+      scenario: "own",
+      files: ["own"],
+      save: "c.xml",
+    };
+    const changes = {
+      question: { command: "drill", flags, scenario: { name, text: SCENARIO } },
+      printed: { json: false, details: false, ...flags },
+      words: ["drill", "own", "--report", "x.html"],
+    };
+    const given = { a: changed(first, changes), b: changed(second, changes), own: "neither scenario nor history" };
+    expect(await hasim(["merge", "a", "b", "--junit", "c.xml"], given)).toEqual({
+      code: 0,
+      stdout: whole,
+      stderr: "",
+      files: ["a", "b", "c.xml", "own"],
+    });
+  });
+});
+
+test.each([
+  ["run n+1 --shard 1/2", /say how many --replications/],
+  ["run n+1 --method exact --shard 1/2", /one chain, which cannot be divided/],
+  ["run n+1 --shard 1/2 --csv a.csv --since 2024-01-01 --max-time 1s", /--csv.*merge\n--since.*merge\n--max-time/],
+  ["run n+1 --out a.json", /names the file of a --shard/],
+  [`${DRILL} --shard 1/2 --out no/a.json`, /mkdir -p/],
+  ["drill patroni --fault hostLoss --set ttl=1y --shard 1/2", /settings are too far apart/],
+])("%s is refused", async (call, said) =>
+  expect(await hasim(call.split(" "), files)).toMatchObject({
+    code: 2,
+    stderr: expect.stringMatching(said),
+    files: ["s.yaml"],
+  }),
+);
+
+const saying = (text: string) =>
+  expect.objectContaining({ problems: [expect.objectContaining({ message: expect.stringContaining(text) })] });
+const slurm = (id: number, count: number) => ({ SLURM_ARRAY_TASK_ID: `${id}`, SLURM_ARRAY_TASK_COUNT: `${count}` });
+
+test.each([
+  ["3/8", slurm(5, 8), 3],
+  ["3 of 8", {}, 3],
+  ["auto", slurm(3, 8), 3],
+  ["8", slurm(0, 8), 8],
+  ["auto/8", slurm(3, 1), 3],
+  ["auto/8", { JOB_COMPLETION_INDEX: "0" }, 1],
+  ["auto/8", { AWS_BATCH_JOB_ARRAY_INDEX: "7", JOB_COMPLETION_INDEX: "" }, 8],
+])("--shard %s with %j is shard %i", (given, env, shard) => expect(shardOf(given, env)).toEqual({ shard, shards: 8 }));
+
+test.each<[string, NodeJS.ProcessEnv, string]>([
+  ["0/8", {}, "from 1/8 to 8/8"],
+  ["9/8", {}, "from 1/8 to 8/8"],
+  ["auto/8", {}, "none of SLURM_ARRAY_TASK_ID"],
+  ["3", slurm(3, 8), "such as auto/8"],
+  ["auto/8", { JOB_COMPLETION_INDEX: "8" }, "no index among 8"],
+  ["auto/8", { JOB_COMPLETION_INDEX: "-1" }, "no index among 8"],
+  ["auto/8", { ...slurm(1, 8), JOB_COMPLETION_INDEX: "1" }, "differ"],
+])("--shard %s with %j is refused", (given, env, said) => expect(() => shardOf(given, env)).toThrow(saying(said)));
+
+test.each(["", "auto", "1/0", "-1/8", "1.5/8", "3/", "1/10001", "$I/8"])("--shard %j is no shard", (given) =>
+  expect(() => shardOf(given, {})).toThrow(saying("is not which of how many")),
+);

@@ -1,0 +1,40 @@
+import { expect, it } from "vitest";
+import { phaseBeats, type Walk } from "../../../src/cluster/detectors/phaseBeats.js";
+
+/** Three states, of which only the last may end; the first two are left with the probability `leaving`. */
+const walkOf = (leaving: number, ending: number): Walk => ({
+  start: Float64Array.of(1, 0, 0),
+  steps: Float64Array.of(1 - leaving, leaving, 0, 0, 1 - leaving, leaving, 0.5 - ending, 0, 0.5),
+  ends: Float64Array.of(0, 0, ending),
+});
+
+/** The hazard after each of so many steps, one step after another. */
+function stepByStep({ start, steps, ends }: Walk, count: number): number[] {
+  const hazards = [0];
+  for (let n = 0, at = start; n < count; n++) {
+    const ended = at.reduce((sum, share, i) => sum + share * ends[i]!, 0);
+    const next = at.map((_, j) => at.reduce((sum, share, i) => sum + share * steps[3 * i + j]!, 0));
+    const all = next.reduce((sum, share) => sum + share);
+    at = next.map((share) => share / all);
+    hazards.push(hazards[n]! - Math.log1p(-ended));
+  }
+  return hazards;
+}
+
+it.each([
+  [0.5, 1e-12],
+  [0.05, 1e-5],
+  [0.01, 1e-3],
+  [1e-5, 0.1],
+])(
+  "a walk that moves on with %d and ends with %d has the hazard of its steps, long after it has forgotten its start too",
+  (leaving, ending) => {
+    const walk = walkOf(leaving, ending);
+    const hazards = stepByStep(walk, 200_000);
+    const beats = phaseBeats(walk, Number.NaN, Number.NaN);
+    for (const n of [3, 10, 100, 1000, 4097, 33_000, 131_073, 200_000]) {
+      expect(beats.hazardAfter(n) / hazards[n]!).toBeCloseTo(1, 9);
+      expect(beats.firstPast((hazards[n - 1]! + hazards[n]!) / 2)).toBe(n);
+    }
+  },
+);

@@ -1,0 +1,108 @@
+import { describe, expect, it } from "vitest";
+import { problems, scenario } from "../../scenario/catalogue.js";
+import { ask, covers } from "./ask.js";
+
+const pool = (power: number, more = "") => `architecture: active-active
+nodes: 4
+service: {need: 2}
+node: {failures: {hardware: {life: {exponential: 1000h}, repair: {exponential: 20h}}}}
+detection: immediate
+takeover: immediate
+coverage: 100%
+crews: 1
+cascade: {power: ${power}}
+${more}`;
+
+/** Four nodes, one crew: with k at work each fails (4/k)^power times as often. Down with fewer than two. */
+function byHand(power: number): number {
+  const worse = [4, 3, 2, 1].map((k) => (k * 1e-3 * (4 / k) ** power) / 0.05);
+  const weights = [1, worse[0], worse[0] * worse[1], worse[0] * worse[1] * worse[2], worse.reduce((a, b) => a * b)];
+  return (weights[3] + weights[4]) / weights.reduce((a, b) => a + b);
+}
+
+describe("survivors that carry more fail more often", () => {
+  it.each([0, 1, 2.5])("as a chain of births and deaths has it: power %d", (power) => {
+    expect(ask(pool(power)).unavailability.mean! / byHand(power)).toBeCloseTo(1, 9);
+  });
+
+  it.each(["crude", "accelerated"] as const)("and the %s simulation covers it", (method) => {
+    covers(ask(pool(2), method).unavailability, byHand(2));
+  });
+
+  it("but not while they stand idle because the service is down", () => {
+    // Nothing fails with one node left, so none of the states has fewer.
+    const worse = [4, 3, 2].map((k) => (k * 1e-3 * (4 / k) ** 2) / 0.05);
+    const [a, b, c] = worse;
+    const known = (a * b * c) / (1 + a + a * b + a * b * c);
+    expect(ask(pool(2, "survivorsFailWhileDown: false")).unavailability.mean! / known).toBeCloseTo(1, 9);
+  });
+});
+
+describe("a failure that comes back", () => {
+  const server = (repeats: string, life = "{exponential: 1000h}") => `architecture: single
+node: {failures: {link: {life: ${life}, repair: {exponential: 1h}, crew: false, ${repeats}}}}
+detection: immediate
+takeover: immediate
+coverage: 100%
+`;
+  const repeats = "repeats: {probability: 75%, after: {exponential: 2h}}";
+  // Of four lives three last 2 h.
+  const known = 1 / (1 + 0.75 * 2 + 0.25 * 1000);
+
+  it("is down the share of time that its lives leave", () => {
+    expect(ask(server(repeats)).unavailability.mean! / known).toBeCloseTo(1, 10);
+    covers(ask(server(repeats), "crude").unavailability, known);
+  });
+
+  it("befalls whoever takes over as often as any: nobody sees that a server is about to fail again", {
+    tags: "deep",
+  }, () => {
+    const [seldom, soon, again] = [1 / 400, 1 / 50, 0.3];
+    // Does the server that works fail again soon (a), and how many of the two that stand by do (s)? Followed hour by hour.
+    let share = Array.from({ length: 6 }, () => 1 / 6);
+    for (let hour = 0; hour < 20_000; hour++) {
+      const next = share.slice();
+      for (const [state, now] of share.entries()) {
+        const [a, s] = [state % 2, Math.floor(state / 2)];
+        const turns = (rate: number, works: number, standBy: number) => {
+          next[state]! -= now * rate;
+          next[works + 2 * (standBy + 1)]! += now * rate * again;
+          next[works + 2 * standBy]! += now * rate * (1 - again);
+        };
+        const fails = a === 1 ? soon : seldom;
+        if (s > 0) turns((fails * s) / 2, 1, s - 1);
+        if (s < 2) turns((fails * (2 - s)) / 2, 0, s);
+        if (s > 0) turns(s * soon, a, s - 1);
+        if (s < 2) turns((2 - s) * seldom, a, s);
+      }
+      share = next;
+    }
+    const perHour = share.reduce((sum, now, state) => sum + now * (state % 2 === 1 ? soon : seldom), 0);
+    const text = `architecture: active-passive
+nodes: 3
+node: {failures: {link: {life: {exponential: 400h}, repair: {exponential: 1s}, repeats: {probability: 30%, after: {exponential: 50h}}}}}
+detection: immediate
+takeover: {exponential: 1s}
+coverage: 100%
+`;
+    expect(ask(text).outagesPerYear.mean! / (8766 * perHour)).toBeCloseTo(1, 4);
+    covers(ask(text, "crude").outagesPerYear, 8766 * perHour);
+  });
+
+  it("strikes a new server no sooner than another", () => {
+    expect(ask(server(repeats)).mttf!.mean! / (1000 * 3600)).toBeCloseTo(1, 10);
+  });
+
+  it("is a mode with presets, as is what no heartbeat sees; neither is there unasked", () => {
+    const modes = (text: string) => scenario(`architecture: single\n${text}`).spec.classes[0].modes;
+    expect(modes("").map(({ name }) => name)).toEqual(["hardware", "os", "application"]);
+    const [gray, flapping] = modes("node: {failures: {gray: {}, flapping: {}}}");
+    expect([gray.repeats, gray.detection.mean]).toEqual([undefined, 1800]);
+    expect([flapping.repeats!.probability, flapping.recovery]).toEqual([0.8, "in-place"]);
+  });
+
+  it("does so of a part that nothing stands in for", () => {
+    const text = `architecture: single\nnode: {failures: {link: {life: 1y, parts: {count: 2}, repeats: {}}}}`;
+    expect(problems(text).join()).toContain("link.repeats: stands beside redundant parts");
+  });
+});

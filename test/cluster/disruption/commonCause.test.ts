@@ -1,0 +1,140 @@
+import { describe, expect, it } from "vitest";
+import { enumerate } from "../../../src/solvers/markov/stateSpace/enumerate.js";
+import { designOf } from "../../../src/study/answer.js";
+import { problems, scenario } from "../../scenario/catalogue.js";
+import { ask, covers } from "./ask.js";
+
+/** Nodes of which each fails once in 1000 h and is repaired in 10 h, `need` of which must run. */
+const pool = (nodes: number, need: number, mode = "", more = "") => `architecture: active-active
+nodes: ${nodes}
+service: {need: ${need}}
+node: {failures: {hardware: {life: {exponential: 1000h}, repair: {exponential: 10h}${mode}}}}
+detection: immediate
+takeover: immediate
+coverage: 100%
+crews: unlimited
+${more}`;
+
+/** Long-run probabilities of a chain with these rates: the balance of each state but the last, and their sum, by elimination. */
+function longRun(rate: (from: number, to: number) => number, states: number): number[] {
+  const all = Array.from({ length: states }, (_, i) => i);
+  const rows = all.map((to) => [
+    ...all.map((from) =>
+      from === to ? -all.reduce((sum, j) => (j === to ? sum : sum + rate(to, j)), 0) : rate(from, to),
+    ),
+    0,
+  ]);
+  rows[states - 1] = [...all.map(() => 1), 1];
+  for (const i of all) {
+    const pivot = rows.slice(i).reduce((best, row) => (Math.abs(row[i]) > Math.abs(best[i]) ? row : best));
+    rows.splice(i, 0, ...rows.splice(rows.indexOf(pivot), 1));
+    for (const row of rows) {
+      if (row === pivot) continue;
+      const factor = row[i] / pivot[i];
+      for (const j of row.keys()) row[j] -= factor * pivot[j];
+    }
+  }
+  return all.map((i) => rows[i][states] / rows[i][i]);
+}
+
+const choose = (n: number, k: number): number => (k === 0 ? 1 : (choose(n, k - 1) * (n - k + 1)) / k);
+
+describe("a share of the failures befalls all nodes at once", () => {
+  // States by hand: both work, one, none. λ = 1/1000 h, μ = 1/10 h, β = 10 %.
+  const [lambda, mu, beta] = [1e-3, 0.1, 0.1];
+  const one = (lambda * (2 - beta)) / mu;
+  const none = (beta * lambda + one * lambda) / (2 * mu);
+  const known = none / (1 + one + none);
+
+  it("which leaves a pair the unavailability of the beta-factor model", () => {
+    const { unavailability, downtimeByOrigin } = ask(pool(2, 1, ", beta: 10%"));
+    expect(unavailability.mean! / known).toBeCloseTo(1, 10);
+    expect(Object.keys(downtimeByOrigin)).toEqual(["hardware"]);
+  });
+
+  it("whether a mode says so or all of them do", () => {
+    const said = ask(pool(2, 1, ", beta: 10%")).unavailability;
+    expect(ask(pool(2, 1, "", "commonCause: {beta: 10%}")).unavailability).toEqual(said);
+    expect(ask(pool(2, 1, ", beta: 10%", "commonCause: {beta: 90%}")).unavailability).toEqual(said);
+  });
+
+  it.each(["crude", "accelerated"] as const)("as the %s simulation finds too", (method) => {
+    covers(ask(pool(2, 1, ", beta: 10%"), method).unavailability, known);
+  });
+
+  it.each([0, 5, 50, 100])("and a node fails as often as without, at β = %i %%", (percent) => {
+    const { figures } = ask(pool(3, 1, `, beta: ${percent}%`));
+    expect(figures.nodesUp!.mean!).toBeCloseTo(3 / 1.01, 9);
+  });
+
+  it("but for a cold spare, which does not fail at all", () => {
+    const cold = (beta: number) =>
+      ask(`architecture: active-passive
+node: {failures: {hardware: {life: {exponential: 1000h}, repair: {exponential: 10h}, beta: ${beta}%}}}
+detection: immediate
+takeover: immediate
+coverage: 100%
+standby: cold
+`).unavailability.mean!;
+    expect(cold(30) / cold(0)).toBeCloseTo(1, 10);
+  });
+
+  it("of one class of nodes: others fail in their own time", () => {
+    const kind = (name: string) =>
+      `{name: ${name}, count: 1, failures: {hardware: {life: {exponential: 1000h}, repair: {exponential: 10h}, beta: 10%}}}`;
+    const text = pool(2, 1).replace(/node: .*/, `nodeClasses: [${kind("old")}, ${kind("new")}]`);
+    expect(ask(text).unavailability.mean! / (0.01 / 1.01) ** 2).toBeCloseTo(1, 9);
+  });
+});
+
+describe("a shock takes each working node with a probability", () => {
+  const [lambda, mu, sigma, p] = [1e-3, 0.1, 1 / 400, 0.3];
+  const shock =
+    "commonCause: {every: {exponential: 400h}, perNode: 30%, detection: immediate, repair: {exponential: 10h}}";
+  const rate = (from: number, to: number) => {
+    if (to > from) return to === from + 1 ? (5 - from) * mu : 0;
+    const lost = from - to;
+    return (lost === 1 ? from * lambda : 0) + sigma * choose(from, lost) * p ** lost * (1 - p) ** to;
+  };
+  const working = longRun(rate, 6);
+
+  it.each([1, 3])("as a chain by hand has it, where %i of five must run", (need) => {
+    const down = working.slice(0, need).reduce((sum, share) => sum + share, 0);
+    expect(ask(pool(5, need, "", shock)).unavailability.mean! / down).toBeCloseTo(1, 9);
+  });
+
+  it.each(["crude", "accelerated"] as const)("and the %s simulation covers it", (method) => {
+    covers(ask(pool(5, 2, "", shock), method).unavailability, working[0] + working[1]);
+  });
+
+  it("and of twenty alike it only matters how many", () => {
+    const found = designOf(scenario(pool(20, 1, "", shock)));
+    if ("complaints" in found) throw new Error("unfit");
+    // So many work, fail by themselves, or were taken by the shock: C(22, 2) ways.
+    expect(enumerate(found.design.model).states).toBe(231);
+  });
+});
+
+describe("what cannot be shared", () => {
+  it.each([
+    [
+      "node: {failures: {hardware: {life: {weibull: {mean: 1y, shape: 2}}, beta: 5%}}}",
+      /failures\.hardware\.life: has a memory/,
+    ],
+    [
+      "node: {failures: {disk: {every: {weibull: {mean: 1y, shape: 2}}}}}\ncommonCause: {}",
+      /failures\.disk\.every: has a memory/,
+    ],
+    ["commonCause: {perNode: 30%}", /commonCause\.perNode: is about shocks.*every: 10y/],
+    ["commonCause: {beta: 120%}", /commonCause\.beta/],
+  ])("%s", (text, expected) => expect(problems(`architecture: active-active\n${text}`).join("\n")).toMatch(expected));
+
+  it("is 5 % where nobody says, and nothing beside shocks", () => {
+    const beta = (text: string) => scenario(`architecture: active-active\n${text}`).spec.classes[0].modes[0].beta;
+    expect([beta("commonCause: {}"), beta("commonCause: {every: 10y}"), beta("")]).toEqual([
+      0.05,
+      undefined,
+      undefined,
+    ]);
+  });
+});

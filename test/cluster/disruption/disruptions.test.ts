@@ -1,0 +1,120 @@
+import { describe, expect, it } from "vitest";
+import type { Result } from "../../../src/results/result.js";
+import { answer, designOf } from "../../../src/study/answer.js";
+import { type Ask, DEFAULT_ASK } from "../../../src/study/method/ask.js";
+import { problems, scenario } from "../../scenario/catalogue.js";
+
+const YEAR = 8766 * 3600;
+
+function ask(text: string, how: Partial<Ask> = { method: "exact" }): Result {
+  const found = designOf(scenario(text));
+  if ("complaints" in found) throw new Error(JSON.stringify(found.complaints));
+  return answer(found.scenario, found.design, { ...DEFAULT_ASK, ...how });
+}
+
+// Alone: 5 % of the time (1 in 20 of it unseen), and 10 % (half of it unseen).
+const stopped = (design: string) => `architecture: ${design}
+node: {failures: {hardware: {life: {exponential: 1000000000y}, repair: {exponential: 1h}}}}
+detection: immediate
+takeover: immediate
+coverage: 100%
+disruptions:
+  - {kind: release, every: {exponential: 950h}, found: {exponential: 10h}, mended: {exponential: 40h}}
+  - {kind: dns, every: {exponential: 90h}, found: {exponential: 5h}, mended: {exponential: 5h}}
+`;
+const ASIDE: Readonly<Record<string, string>> = {
+  "hot-standby": "sites: [{name: a, nodes: 2, fails: false}, {name: b, nodes: 2, fails: false}]\n",
+};
+const TOGETHER = 1 - 0.95 * 0.9;
+
+describe("what stops every node at once", () => {
+  it.each(["single", "active-passive", "active-active", "n+1", "quorum", "hot-standby"])(
+    "takes %s down, each by itself, and both share the seconds in which both do",
+    { tags: "deep" },
+    (design) => {
+      const { unavailability, downtimeByOrigin, downtimeByPhase, perService } = ask(
+        stopped(design) + (ASIDE[design] ?? ""),
+      );
+      expect(unavailability.mean!).toBeCloseTo(TOGETHER, 8);
+      expect(perService.unavailability.mean!).toBeCloseTo(TOGETHER, 8);
+      expect(downtimeByOrigin.release!.mean! / YEAR).toBeCloseTo(0.05 * 0.9 + (0.05 * 0.1) / 2, 7);
+      expect(downtimeByOrigin.dns!.mean! / YEAR).toBeCloseTo(0.95 * 0.1 + (0.05 * 0.1) / 2, 7);
+      // Of either alone and of both, whose seconds are halved, what is unseen: 1/5 of the release's, 1/2 of the other's.
+      const unseen = 0.01 * 0.9 + 0.05 * 0.95 + (0.01 * 0.1 + 0.05 * 0.05) / 2;
+      expect(downtimeByPhase.detection!.mean! / YEAR).toBeCloseTo(unseen, 7);
+    },
+  );
+
+  it("is covered by the simulation, whose outages last as long", () => {
+    const { unavailability, outageDuration, outagesPerYear } = ask(stopped("n+1"), { method: "crude", level: 0.999 });
+    expect(unavailability.low).toBeLessThan(TOGETHER);
+    expect(unavailability.high).toBeGreaterThan(TOGETHER);
+    // Outages begin where neither is present: 855 per 1000 h of it end by one of the two rates.
+    const perYear = 8766 * 0.855 * (1 / 950 + 1 / 90);
+    expect([outagesPerYear.low < perYear, outagesPerYear.high > perYear]).toEqual([true, true]);
+    expect(outageDuration!.mean.low).toBeLessThan((TOGETHER * YEAR) / perYear);
+    expect(outageDuration!.mean.high).toBeGreaterThan((TOGETHER * YEAR) / perYear);
+  });
+
+  it("loses no data", () => {
+    expect(ask(stopped("single")).rpo?.violationsPerYear.mean ?? 0).toBeLessThan(1e-6);
+  });
+
+  it("is said once a kind, and of kinds that there are", () => {
+    const found = problems("architecture: single\ndisruptions: [{kind: dns}, {kind: dns}, {kind: relase}]").join("\n");
+    expect(found).toMatch(/x\.yaml:2:\d+ disruptions\[2\]\.kind: "relase".*release/);
+    expect(problems("architecture: single\ndisruptions: [{kind: dns}, {kind: dns}]").join()).toContain("there already");
+  });
+
+  it("is stopped by a canary as often as one says, and over sooner where the old version still runs", {
+    tags: "deep",
+  }, () => {
+    const release = (more: string) =>
+      ask(`architecture: active-active
+nodes: 2
+node: {failures: {hardware: {life: {exponential: 1000000000y}}}}
+disruptions: [{kind: release, every: {exponential: 1000h}, found: {exponential: 10h}${more}}]`).downtimePerYear.mean! /
+      YEAR;
+    expect(release(", mended: {exponential: 40h}, rollout: canary, stops: 80%")).toBeCloseTo(50 / (5000 + 50), 7);
+    expect(release(", mended: {exponential: 40h}, rollout: canary")).toBeCloseTo(50 / (5000 + 50), 7);
+    expect(release(", rollout: blueGreen, stops: 0%")).toBeCloseTo((10 + 1 / 60) / (1000 + 10 + 1 / 60), 7);
+    const found = problems("architecture: single\ndisruptions: [{kind: dns, rollout: canary}]").join();
+    expect(found).toContain("is for what is rolled out");
+  });
+});
+
+describe("the first year of a cluster of 2000 machines", () => {
+  const kinds = (text: string) =>
+    scenario(`architecture: active-active\nnodes: 4\n${text}`).spec.disruptions!.map(({ origin }) => origin);
+  const all = kinds("disruptions: [{kind: first-year}]");
+
+  it("has the ten kinds of Dean's list", () => {
+    expect(all).toHaveLength(10);
+    expect(new Set(all).size).toBe(10);
+  });
+
+  it("leaves to the scenario what that says itself", () => {
+    expect(
+      kinds("disruptions: [{kind: first-year}, {kind: dns, every: 1y}]").filter((kind) => kind === "dns"),
+    ).toHaveLength(1);
+    const racks = "sites: [{name: a, kind: rack, nodes: 2}, {name: b, kind: rack, nodes: 2, fails: false}]\n";
+    expect(kinds(`${racks}disruptions: [{kind: first-year}]`)).toEqual(all.filter((kind) => kind !== "rack"));
+  });
+
+  it("takes single nodes as often as it should: a rack of 20 a year holds one of ours in 3 % of cases", () => {
+    const { downtimeByOrigin, outagesPerYear } = ask(`architecture: single
+node: {failures: {hardware: {life: {exponential: 1000000000y}, repair: {exponential: 1h}}}}
+detection: immediate
+takeover: immediate
+coverage: 100%
+disruptions: [{kind: rack, every: {exponential: 0.05y}, mended: {exponential: 3.5h}}]
+`);
+    expect(outagesPerYear.mean).toBeCloseTo(0.6, 3);
+    expect(downtimeByOrigin.rack!.mean! / 3600).toBeCloseTo(0.6 * 3.5, 2);
+  });
+
+  it("is one kind, whose laws are not said at once", () => {
+    const found = problems("architecture: single\ndisruptions: [{kind: first-year, every: 1y}]").join();
+    expect(found).toMatch(/disruptions\[0\]\.every: belongs to one kind/);
+  });
+});

@@ -1,0 +1,18 @@
+import { expect, it } from "vitest";
+import { simulate, solve } from "../../../src/index.js";
+
+it("a quorum that nobody keeps waiting is down only for want of quorum, though a member's failure was not seen", () => {
+  const text = `
+architecture: quorum
+nodes: 3
+node: {failures: {hardware: {life: {exponential: 300h}, repair: {exponential: 20h}}}}
+standby: {latent: 10%}
+detection: immediate
+takeover: immediate
+coverage: 100%
+`;
+  const exact = solve(text);
+  expect(Object.keys(exact.downtimeByPhase)).toEqual(["quorumLost"]);
+  const seen = simulate(text, {}, { method: "crude", maxEvents: 300_000 });
+  expect(Object.keys(seen.downtimeByPhase)).toEqual(["quorumLost"]);
+});

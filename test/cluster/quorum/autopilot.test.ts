@@ -1,0 +1,85 @@
+import { describe, expect, it } from "vitest";
+import { architectureNamed } from "../../../src/architectures/registry.js";
+import { votersOf } from "../../../src/cluster/quorum/autopilot/voters.js";
+import { enumerate } from "../../../src/solvers/markov/stateSpace/enumerate.js";
+import { meanTimeToFirstOutage } from "../../../src/solvers/markov/transient/firstPassage.js";
+import { problems, scenario } from "../../scenario/catalogue.js";
+import { ask, expectCovered } from "../repair/ask.js";
+
+const HOUR = 3600;
+
+/** Servers that fail every 1000 h and are as good as never repaired; changes are settled within a second. */
+const servers = (nodes: number, quorum: string, more = "") => `architecture: quorum
+nodes: ${nodes}
+node: {failures: {hardware: {life: {exponential: 1000h}, repair: {exponential: 1e9h}}}}
+detection: immediate
+takeover: immediate
+coverage: 100%
+crews: unlimited
+quorum: ${quorum}
+${more}`;
+
+const modelOf = (text: string) => architectureNamed("quorum")!.design(scenario(text).spec).model;
+
+/** Hours from new to the first outage. */
+const firstOutage = (text: string) => meanTimeToFirstOutage(enumerate(modelOf(text))) / HOUR;
+
+/** Mean time until servers that die one by one are fewer than `least`, each after 1000 h. */
+function untilFewerThan(least: number, nodes: number): number {
+  let hours = 0;
+  for (let alive = nodes; alive >= least; alive--) hours += 1000 / alive;
+  return hours;
+}
+
+describe("servers that remove the dead from those who vote", () => {
+  it("lose quorum when one of the last two dies, not when three of five have", () => {
+    expect(firstOutage(servers(5, "majority")) / untilFewerThan(3, 5)).toBeCloseTo(1, 6);
+    const settled = "{policy: autopilot, stabilization: 1s}";
+    expect(firstOutage(servers(5, settled)) / untilFewerThan(2, 5)).toBeCloseTo(1, 5);
+  });
+
+  const zones = ["a", "b", "c"]
+    .map(
+      (name) =>
+        `{name: ${name}, kind: zone, nodes: 2, life: {exponential: 1000h}, repair: {exponential: 1e9h}, detection: immediate}`,
+    )
+    .join(", ");
+  const inZones = (quorum: string) =>
+    servers(6, quorum, `sites: [${zones}]`).replace("exponential: 1000h}, repair", "exponential: 1e12h}, repair");
+
+  it("with redundancy zones survive the loss of a second zone in one case of two; six that vote do not", {
+    tags: "deep",
+  }, () => {
+    expect(firstOutage(inZones("majority")) / (1000 / 3 + 1000 / 2)).toBeCloseTo(1, 6);
+    const text = `${inZones("{policy: autopilot, stabilization: 1s, redundancyZones: true}")}
+horizon: 20000h
+warmup: 0h
+`;
+    const found = ask(text, { method: "crude", level: 0.999, replications: 1000 }).mttf!;
+    expectCovered(found, (1000 / 3 + 1000 / 2 + 0.5 * 1000) * HOUR);
+  });
+
+  it("say who votes", () => {
+    const said = (text: string) => architectureNamed("quorum")!.design(scenario(text).spec).understood;
+    expect(said(inZones("{policy: autopilot, redundancyZones: true}"))).toContain("one of each votes, 2 of them");
+    expect(said(servers(5, "autopilot"))).toBe("5 members, 3 of them a majority");
+    expect(said(servers(4, "{witness: {votes: 1}}"))).toBe("4 members, 5 votes, 3 of them a majority");
+  });
+
+  it("vote one in a zone; for a lost zone another one stands in, and stays", () => {
+    const zoneOf = [0, 0, 1, 1, 2, 2];
+    const there = [true, true, true, true, false, false];
+    const first = votersOf({ there, votes: [1, 0, 1, 0, 1, 0], zoneOf }, true);
+    expect([...first].reduce((sum, vote) => sum + vote)).toBe(3);
+    expect([...votersOf({ there, votes: [1, 0, 1, 1, 0, 0], zoneOf }, true)]).toEqual([1, 0, 1, 1, 0, 0]);
+    expect([...votersOf({ there: there.map(() => false), votes: zoneOf, zoneOf }, true)]).toEqual([0, 0, 0, 0, 0, 0]);
+  });
+
+  it("are no nodes that serve until they are stopped, and need zones to have one voter in each", () => {
+    expect(problems("architecture: active-passive\nnodes: 2\nquorum: autopilot\n")[0]).toContain(
+      "majority for every write",
+    );
+    expect(problems(servers(3, "{policy: autopilot, redundancyZones: true}"))[0]).toContain("needs zones");
+    expect(problems(servers(3, "{policy: majority, redundancyZones: true}"))[0]).toContain("autopilot");
+  });
+});

@@ -1,0 +1,223 @@
+import { describe, expect, it } from "vitest";
+import { problems } from "../../scenario/catalogue.js";
+import { ask, expectCovered, simulated } from "./ask.js";
+
+const servers = (
+  nodes: number,
+  life: string,
+  repair: string,
+  more: string,
+) => `architecture: ${nodes > 1 ? "active-active" : "single"}
+nodes: ${nodes}
+service: {need: 1}
+node: {failures: {hardware: {life: {exponential: ${life}}, repair: ${repair}}}}
+detection: immediate
+takeover: immediate
+coverage: 100%
+${more}
+`;
+
+/** The mean of a birth-and-death process by hand: how many are down, given the rates up and down at each number. */
+function meanDown(
+  most: number,
+  fails: (k: number) => number,
+  mends: (k: number) => number,
+  down: (k: number) => number,
+) {
+  const weight = [1];
+  for (let k = 1; k <= most; k++) weight.push((weight[k - 1]! * fails(k - 1)) / mends(k));
+  const whole = weight.reduce((a, b) => a + b);
+  return weight.reduce((sum, w, k) => sum + (w / whole) * down(k), 0);
+}
+
+describe("gotcha 13: repair as it is", () => {
+  it.each([1, 2])("as many repairmen as %d, and five machines", (crews) => {
+    const text = servers(5, "100h", "{exponential: 10h}", `crews: ${crews}`);
+    const down = meanDown(
+      5,
+      (k) => (5 - k) / 100,
+      (k) => Math.min(k, crews) / 10,
+      (k) => k,
+    );
+    expect(5 - ask(text).figures.nodesUp!.mean!).toBeCloseTo(down, 8);
+    expectCovered(ask(text, simulated).figures.nodesUp!, 5 - down);
+  });
+
+  it("crews with skills: those for software do not help where disks are to be changed", () => {
+    const [nodes, disks, software] = [4, 10 / 100, 5 / 50];
+    const text = servers(nodes, "100h", "{exponential: 10h}, crews: 1", "crews: 1").replace(
+      "hardware:",
+      "os: {life: {exponential: 50h}, repair: {exponential: 5h}, crew: true}, hardware:",
+    );
+    // A closed network of queues with one server each has a product form (Gordon and Newell 1967).
+    let [whole, down] = [0, 0];
+    for (let i = 0; i <= nodes; i++) {
+      for (let j = 0; i + j <= nodes; j++) {
+        const working = nodes - i - j;
+        let weight = disks ** i * software ** j;
+        for (let k = working + 1; k <= nodes; k++) weight *= k;
+        whole += weight;
+        down += weight * (i + j);
+      }
+    }
+    expect(nodes - ask(text).figures.nodesUp!.mean!).toBeCloseTo(down / whole, 8);
+    expectCovered(ask(text, simulated).figures.nodesUp!, nodes - down / whole);
+  });
+
+  it.each([0, 1, 3])(
+    "%d spare parts, of which one is ordered for each that is taken: those who wait for one are down",
+    (parts) => {
+      const stock = `spareParts: {stock: ${parts}, reorder: {exponential: 50h}}`;
+      const text = servers(4, "100h", "immediate", `crews: unlimited\n${stock}`);
+      const waiting = (ordered: number) => Math.max(0, ordered - parts);
+      const down = meanDown(
+        parts + 4,
+        (k) => (4 - waiting(k)) / 100,
+        (k) => k / 50,
+        waiting,
+      );
+      expect(4 - ask(text).figures.nodesUp!.mean!).toBeCloseTo(down, 8);
+      expectCovered(ask(text, simulated).figures.nodesUp!, 4 - down);
+    },
+  );
+
+  it("four working hours that begin at any moment of a week of five times eight", () => {
+    const text = servers(1, "1000h", "4h", "workingHours: {days: 5, hours: 8h, holidays: 0}");
+    const lasts = meanOverWeek((moment) => elapsed(moment, 4));
+    expectCovered(ask(text, simulated).unavailability, lasts / (1000 + lasts));
+    // By hand, each part of the week by its hours: at once, over a night, over the weekend, from a night, from the weekend.
+    expect(lasts).toBeCloseTo((20 * 4 + 16 * 20 + 4 * 68 + 64 * (8 + 4) + 64 * (32 + 4)) / 168, 3);
+  });
+
+  // From within a day to the same moment, working days later; from a night or the weekend to the end of the last day that it takes.
+  const oneDay = (40 * ((4 * 24 + 72) / 5) + 64 * (32 + 8) + 4 * 16 * (8 + 8)) / 168;
+  const threeDays = (40 * ((2 * 72 + 3 * 120) / 5) + 64 * (32 + 56) + 2 * 16 * (8 + 56) + 2 * 16 * (8 + 104)) / 168;
+
+  it.each([
+    ["8h", oneDay],
+    ["24h", threeDays],
+  ])(
+    "what takes whole working days, %s, is done when the last of them ends, not on the next morning",
+    (takes, lasts) => {
+      const text = servers(1, "10000h", takes, "workingHours: {days: 5, hours: 8h, holidays: 0}");
+      for (const method of ["crude", "accelerated"] as const)
+        expectCovered(ask(text, { ...simulated, method }).unavailability, lasts / (10_000 + lasts));
+    },
+  );
+
+  it("all that is broken waits for the same morning: two servers are not down apart from one another", () => {
+    // Of the second failure that comes before the first repair is over, each has its own 4 h of the same week.
+    const text = servers(2, "10000h", "4h", "crews: unlimited\nworkingHours: {days: 5, hours: 8h, holidays: 0}");
+    const both = meanOverWeek((moment) => {
+      const end = moment + elapsed(moment, 4);
+      let common = 0;
+      for (let second = moment + 0.25; second < end; second += 0.5)
+        common += 0.5 * (Math.min(end, second + elapsed(second % WEEK, 4)) - second);
+      return common;
+    }, 0.5);
+    expectCovered(ask(text, { ...simulated, maxEvents: 6e5 }).unavailability, (2 / 10000 / 10000) * both);
+  });
+
+  it("what fails again soon after its repair is mostly mended on the same day", () => {
+    const repeats = "repeats: {probability: 50%, after: {deterministic: 90min}}";
+    const text = servers(1, "10000h", `2h, ${repeats}`, "workingHours: {days: 5, hours: 8h, holidays: 0}");
+    const row = (moment: number, left = 40): number => {
+      const lasts = elapsed(moment % WEEK, 2);
+      return left === 0 ? lasts : lasts + row(moment + lasts + 1.5, left - 1) / 2;
+    };
+    const down = meanOverWeek((moment) => row(moment), 0.1);
+    const { unavailability } = ask(text, simulated);
+    expectCovered(unavailability, down / (10000 + 1.5 + down));
+    // Were each failure at any moment of a week, both would be down as long.
+    const apart = 2 * meanOverWeek((moment) => elapsed(moment, 2));
+    expect(unavailability.high).toBeLessThan(apart / (10000 + 1.5 + apart));
+  });
+
+  it.each(["active-passive", "n+1", "quorum"])(
+    "%s with parts that run out and nodes that are taken down by plan is simulated as it is solved",
+    { tags: "deep" },
+    (design) => {
+      const text = servers(3, "100h", "{exponential: 10h}", "spareParts: {stock: 1, reorder: {exponential: 30h}}")
+        .replace("active-active", design)
+        .replace(/service.*\n/, "")
+        .replace("takeover: immediate", "takeover: {exponential: 1h}");
+      const worked = `${text}maintenance: [{kind: patching, every: {exponential: 200h}, takes: {exponential: 2h}}]\n`;
+      const [exact, seen] = [ask(worked), ask(worked, { ...simulated, maxEvents: 1e5 })];
+      expectCovered(seen.unavailability, exact.unavailability.mean!);
+      expectCovered(seen.planned, exact.planned.mean!);
+      expectCovered(seen.figures.nodesUp!, exact.figures.nodesUp!.mean!);
+    },
+  );
+
+  it.each(["workingHours: {days: 5}", "spareParts: {stock: 1}"])(
+    "%s changes nothing where nobody is needed, which is said",
+    (more) => {
+      const text = servers(2, "100h", "1h, crew: false", more);
+      expect(ask(text).warnings.map(({ code }) => code)).toContain("no-crew-needed");
+      expect(ask(text.replace("crew: false", "crew: true")).warnings.map(({ code }) => code)).not.toContain(
+        "no-crew-needed",
+      );
+      expect(problems(text.replace("crew: false", "crew: false, crews: 2"))[0]).toContain("crews");
+    },
+  );
+
+  it("holidays lengthen it, and a working day longer than a day is refused", () => {
+    const of = (hours: string) => servers(1, "1000h", "4h", `workingHours: ${hours}`);
+    const down = (hours: string) => ask(of(hours), simulated).unavailability;
+    expect(down("{holidays: 60}").low).toBeGreaterThan(down("{holidays: 0}").high);
+    expect(problems(of("{hours: 25h}")).join()).toContain("longer than a day");
+    expect(problems(of("{hours: 0h}")).join()).toContain("longer than nothing");
+    expect(problems(of("{days: 1, holidays: 60}")).join()).toContain("no day on which anybody works");
+  });
+
+  it.each([
+    ["four-hour", 6],
+    ["cloud-replace", 5 / 60],
+  ])("%s works around the clock, whatever the hours of others", (contract, lasts) => {
+    const text = (repair: string) => `architecture: single
+repairContract: ${contract}
+workingHours: {}
+node: {failures: {hardware: {life: {exponential: 1000h}${repair}}}}
+detection: immediate
+takeover: immediate
+coverage: 100%
+`;
+    const { unavailability, warnings, assumptions } = ask(text(""));
+    expect(unavailability.mean).toBeCloseTo(lasts / (1000 + lasts), 9);
+    expectCovered(ask(text(""), simulated).unavailability, lasts / (1000 + lasts));
+    expect(warnings.map(({ code }) => code)).toContain("hours-not-kept");
+    expect(assumptions.find(({ what }) => what === "repair.hours")!.value).toBe("around the clock");
+    // What the scenario says itself is done by people who go home.
+    const own = ask(text(`, repair: ${lasts}h`), simulated);
+    expect(own.unavailability.low).toBeGreaterThan((2 * lasts) / 1000);
+    expect(own.warnings.map(({ code }) => code)).not.toContain("hours-not-kept");
+  });
+
+  it("a contract has its own time in working hours", () => {
+    const contract = "architecture: single\nrepairContract: next-business-day\n";
+    const repair = (more: string) => ask(`${contract}${more}`).assumptions.find(({ what }) => what === "repair")!.value;
+    expect(repair("")).toContain("mean 36 h");
+    expect(repair("workingHours: {}")).toContain("8 h, then lognormal");
+  });
+});
+
+const WEEK = 7 * 24;
+
+/** Hours from a moment of the week until so many hours of work are done; work is from 0 to 8 of each of the first five days. */
+function elapsed(moment: number, work: number): number {
+  let now = moment;
+  for (let left = work; ; ) {
+    const isOpen = now % 24 < 8 && Math.floor(now / 24) % 7 < 5;
+    const next = isOpen ? Math.floor(now / 24) * 24 + 8 : (Math.floor(now / 24) + 1) * 24;
+    if (isOpen && next - now >= left) return now + left - moment;
+    if (isOpen) left -= next - now;
+    now = next;
+  }
+}
+
+function meanOverWeek(of: (moment: number) => number, step = 0.01): number {
+  let sum = 0;
+  let count = 0;
+  for (let moment = step / 2; moment < WEEK; moment += step, count++) sum += of(moment);
+  return sum / count;
+}

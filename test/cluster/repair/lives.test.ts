@@ -1,0 +1,39 @@
+import { expect, it } from "vitest";
+import { answer, designOf } from "../../../src/study/answer.js";
+import { DEFAULT_ASK } from "../../../src/study/method/ask.js";
+import { scenario } from "../../scenario/catalogue.js";
+
+const servers = (life: string, nodes: number) => {
+  const text = `architecture: active-active
+nodes: ${nodes}
+service: {need: ${nodes}}
+node: {failures: {hardware: {life: ${life}, repair: immediate}}}
+detection: immediate
+takeover: {exponential: 1min}
+coverage: 100%
+crews: unlimited
+horizon: 1y
+warmup: 300y
+`;
+  const found = designOf(scenario(text));
+  if ("complaints" in found) throw new Error(JSON.stringify(found.complaints));
+  return answer(found.scenario, found.design, { ...DEFAULT_ASK, method: "crude", level: 0.999, maxEvents: 2e5 });
+};
+
+it("gotcha 22: with the same mean life, young servers fail together and old ones of mixed ages as if without memory", () => {
+  const early = servers("{weibull: {mean: 5y, shape: 0.5}}", 4);
+  const even = servers("{exponential: 5y}", 4);
+  // In the first year, all new: 1 − exp(−4 · (1 / 2.5)^0.5) and 1 − exp(−4 / 5).
+  for (const [{ mission }, chance] of [
+    [early, 1 - Math.exp(-4 * Math.sqrt(0.4))],
+    [even, 1 - Math.exp(-0.8)],
+  ] as const) {
+    expect(mission!.unreliability.low).toBeLessThan(chance);
+    expect(mission!.unreliability.high).toBeGreaterThan(chance);
+  }
+  // In the long run each fails once in five years, whatever its law: a replaced part is new.
+  for (const { outagesPerYear } of [early, even]) {
+    expect(outagesPerYear.low).toBeLessThan(0.8);
+    expect(outagesPerYear.high).toBeGreaterThan(0.8);
+  }
+});

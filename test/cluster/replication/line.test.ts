@@ -1,0 +1,114 @@
+import { describe, expect, it } from "vitest";
+import { ageWithCuts } from "../../../src/cluster/replication/copyAge.js";
+import { deterministic } from "../../../src/kernel/distributions/deterministic.js";
+import { exponential } from "../../../src/kernel/distributions/exponential.js";
+import type { Result } from "../../../src/results/result.js";
+import { answer, designOf } from "../../../src/study/answer.js";
+import { type Ask, DEFAULT_ASK } from "../../../src/study/method/ask.js";
+import { problems, scenario } from "../../scenario/catalogue.js";
+
+const HOUR = 3600;
+const hours = (mean: number) => exponential({ mean: mean * HOUR });
+
+function ask(text: string, how: Partial<Ask> = { method: "exact" }): Result {
+  const found = designOf(scenario(text));
+  if ("complaints" in found) throw new Error(JSON.stringify(found.complaints));
+  return answer(found.scenario, found.design, { ...DEFAULT_ASK, ...how });
+}
+
+describe("a copy at the end of a line that is cut", () => {
+  it("is up to ten hours old for twenty, where each cut lasts ten and half of the line is free", () => {
+    const line = { life: hours(980), repair: deterministic({ value: 10 * HOUR }), used: 0.5 };
+    const age = ageWithCuts(undefined, line)!;
+    const longer = (h: number) => Math.exp(-age.cumulativeHazard(h * HOUR));
+    expect(longer(0)).toBeCloseTo(20 / 990, 9);
+    expect(longer(2.5)).toBeCloseTo(15 / 990, 4);
+    expect(longer(10.01)).toBe(0);
+    // Writes that waited for it go on alone after four: what is left of the cut is six.
+    const alone = ageWithCuts(undefined, line, 4 * HOUR)!;
+    expect(Math.exp(-alone.cumulativeHazard(3 * HOUR))).toBeCloseTo(6 / 990, 4);
+    expect(ageWithCuts(undefined, line, 11 * HOUR), "the line is back before").toBeUndefined();
+  });
+
+  it("is as old as when each cut is followed, the next one coming before it has caught up too", () => {
+    const [life, repair, used] = [100, 10, 0.75];
+    let state = 12345;
+    const drawn = (mean: number) => {
+      state = (state * 48271) % 2147483647;
+      return -mean * Math.log(state / 2147483647);
+    };
+    const limits = [0, 10, 30];
+    const above = limits.map(() => 0);
+    let [age, total] = [0, 0];
+    for (let i = 0; i < 300_000; i++) {
+      const [up, cut] = [drawn(life), drawn(repair)];
+      // It falls by a third of an hour an hour: three quarters of the line are needed for what is new.
+      for (const [k, limit] of limits.entries()) {
+        above[k] += Math.min(up, Math.max(0, age - limit) * 3);
+      }
+      age = Math.max(0, age - up / 3);
+      for (const [k, limit] of limits.entries()) above[k] += Math.max(0, Math.min(cut, age + cut - limit));
+      age += cut;
+      total += up + cut;
+    }
+    const law = ageWithCuts(undefined, { life: hours(life), repair: hours(repair), used })!;
+    for (const [k, limit] of limits.entries())
+      expect(above[k] / total / Math.exp(-law.cumulativeHazard(limit * HOUR)), `${limit} h`).toBeCloseTo(1, 1);
+  });
+
+  const region = (replication: string, more = "") => `architecture: hot-standby
+nodes: 2
+node: {failures: {hardware: {life: {exponential: 1000000000y}, repair: {exponential: 1h}}}}
+detection: immediate
+takeover: immediate
+coverage: 100%
+sites:
+  - {name: a, nodes: 1, ${more === "" ? "life: {exponential: 900h}, repair: {exponential: 100h}" : "fails: false"}, restart: immediate}
+  - {name: b, nodes: 1, fails: false}
+recovery: {detect: immediate, declare: immediate, steps: [{name: verify, takes: immediate, success: 100%}], failback: {after: immediate, takes: immediate}}
+replication: {${replication}}
+objectives: {rpo: 1h}
+${more}`;
+
+  it("costs a lost region what was written since the cut, as often as it comes at the wrong time", () => {
+    const line = "line: {life: {exponential: 990h}, repair: {exponential: 10h}, used: 0%}";
+    const { rpo } = ask(region(`mode: async, lag: immediate, ${line}`));
+    // Cut one hour in a hundred, and for longer than an hour with e^(-1/10).
+    expect(rpo!.violationsPerYear.mean! / ((8766 / 1000) * 0.01 * Math.exp(-0.1))).toBeCloseTo(1, 6);
+    expect(rpo!.lossPerIncident!.mean.mean! / HOUR).toBeCloseTo(0.1, 9);
+  });
+
+  it.each(["hot-standby", "multi-site"])("that writes wait for stops them until they go on alone: %s", (design) => {
+    const line = "line: {life: {exponential: 90h}, repair: {exponential: 10h}, used: 50%}";
+    const text = region(`mode: sync, stall: {exponential: 2h}, ${line}`, "seed: x").replace("hot-standby", design);
+    const { unavailability, downtimeByOrigin } = ask(
+      design === "hot-standby" ? text : text.replace(/^recovery: .*$/m, ""),
+    );
+    // Of every 100 h the shorter of 10 h and 2 h, both exponential: 1/(1/10 + 1/2).
+    const waits = 1 / (1 / 10 + 1 / 2) / 100;
+    expect(unavailability.mean! / waits).toBeCloseTo(1, 6);
+    expect(downtimeByOrigin.line!.mean! / (8766 * HOUR * waits)).toBeCloseTo(1, 6);
+  });
+
+  it("is cut by the kilometre where it is fibre: 1000 km away, 1.4 times a year", () => {
+    const { spec } = scenario(region("mode: async, distance: 1000km, line: fibre"));
+    expect(spec.replication!.line!.life.mean / (8766 * HOUR)).toBeCloseTo(1 / 1.4, 3);
+    expect(scenario(region("mode: async, line: leased")).spec.replication!.line!.life.mean).toBe(222 * 24 * HOUR);
+  });
+
+  it("says what cannot be", () => {
+    const of = (replication: string, design = "hot-standby", more = "") =>
+      problems(`architecture: ${design}\nreplication: {${replication}}\n${more}`).join("\n");
+    expect(of("mode: async, line: fibre")).toContain("say the distance");
+    expect(of("mode: async, line: copper")).toContain("replication.line");
+    expect(of("mode: async, line: {kind: leased, used: 100%}")).toContain("nothing to catch up with");
+    expect(of("mode: async, line: {life: 1h, repair: 4h}")).toContain("never catches up");
+    expect(of("mode: async, writes: 1MB/s, link: 4MB/s, burst: 1GB, line: {used: 10%}")).toContain("keep one");
+    expect(of("mode: async", "hot-standby", "recovery: {lag: 1s}")).toContain(
+      "recovery.lag: stands beside replication:",
+    );
+    const three = "sites: [{name: a, nodes: 2}, {name: b, nodes: 1}, {name: c, nodes: 1}]";
+    expect(of("mode: async, line: leased", "multi-site", `nodes: 4\n${three}`)).toContain("is between two sites");
+    expect(of("mode: async, line: leased", "multi-site", "nodes: 4")).toBe("");
+  });
+});

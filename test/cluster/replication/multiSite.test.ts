@@ -1,0 +1,114 @@
+import { describe, expect, it } from "vitest";
+import type { Result } from "../../../src/results/result.js";
+import { answer, designOf } from "../../../src/study/answer.js";
+import { type Ask, DEFAULT_ASK } from "../../../src/study/method/ask.js";
+import { problems, scenario } from "../../scenario/catalogue.js";
+
+const YEAR = 8766 * 3600;
+// Only sites fail, unavailable 5 % and 10 % of the time.
+const [A, B] = [0.05, 0.1];
+const sites = (more = "") => `architecture: multi-site
+nodes: 4
+node: {failures: {hardware: {life: {exponential: 1000000000y}, repair: {exponential: 1h}}}}
+detection: immediate
+takeover: immediate
+coverage: 100%
+sites:
+  - {name: a, nodes: 2, life: {exponential: 95h}, repair: {exponential: 5h}, detection: immediate, restart: immediate}
+  - {name: b, nodes: 2, life: {exponential: 90h}, repair: {exponential: 10h}, detection: immediate, restart: immediate}
+${more}`;
+
+function ask(text: string, how: Partial<Ask> = { method: "exact" }): Result {
+  const found = designOf(scenario(text));
+  if ("complaints" in found) throw new Error(JSON.stringify(found.complaints));
+  return answer(found.scenario, found.design, { ...DEFAULT_ASK, ...how });
+}
+
+describe("sites that all serve", () => {
+  it("are down when both are lost, and each that is lost loses what the other has not got yet", () => {
+    const { unavailability, rpo } = ask(
+      sites("replication: {mode: async, lag: {exponential: 60s}}\nobjectives: {rpo: 60s}"),
+    );
+    expect(unavailability.mean!).toBeCloseTo(A * B, 9);
+    // The last one that serves loses nothing to anybody, but its own newest writes are gone with it all the same.
+    const losses = 8766 * ((1 - A) / 95 + (1 - B) / 90);
+    expect(rpo!.violationsPerYear.mean! / (losses * Math.exp(-1))).toBeCloseTo(1, 6);
+  });
+
+  it("with every write at both, stand still when one is lost, until it is given up or back", () => {
+    const { unavailability, downtimeByOrigin, rpo } = ask(
+      sites("replication: {mode: sync, stall: {exponential: 1h}}\nobjectives: {rpo: 0s}"),
+    );
+    // By hand: what waits ends by the stall (1/h), the return of the lost one, or the loss of the other one, which is down then.
+    const waits = ((1 - A) * (1 - B)) / 95 / (1 + 1 / 5 + 1 / 90) + ((1 - A) * (1 - B)) / 90 / (1 + 1 / 10 + 1 / 95);
+    expect(downtimeByOrigin.replication!.mean! / YEAR / waits).toBeCloseTo(1, 6);
+    expect(unavailability.mean!).toBeCloseTo(A * B + waits, 6);
+    expect(rpo!.violationsPerYear.mean).toBe(0);
+  });
+
+  it.each(["multi-site", "hot-standby"])("of one node each are lost with it: %s", (architecture) => {
+    const pair = (mode: string) => `architecture: ${architecture}
+nodes: 2
+service: {need: 1}
+node: {failures: {hardware: {life: {exponential: 90h}, repair: {exponential: 10h}}}}
+crews: unlimited
+detection: immediate
+takeover: immediate
+coverage: 100%
+sites: [{name: a, nodes: 1, fails: false}, {name: b, nodes: 1, fails: false}]
+${architecture === "multi-site" ? "" : "recovery: {detect: immediate, declare: immediate, steps: [{name: verify, takes: immediate, success: 100%}], failback: never}"}
+replication: {mode: ${mode}}
+objectives: {rpo: 0s}
+`;
+    // Each that is lost while the other one writes: until that goes on alone, the lost one is back, or both are lost.
+    const serving = architecture === "multi-site" ? 2 : 1;
+    const waits = (serving * 0.9 * 0.9) / 90 / (1 + 1 / 10 + 1 / 90);
+    const { downtimeByOrigin } = ask(pair("sync, stall: {exponential: 1h}"));
+    expect(downtimeByOrigin.replication!.mean! / YEAR / waits).toBeCloseTo(1, 6);
+    if (serving === 1) return;
+    const { rpo } = ask(pair("async, lag: {exponential: 1s}"));
+    expect(rpo!.violationsPerYear.mean! / (8766 * 2 * (0.9 / 90))).toBeCloseTo(1, 6);
+  });
+
+  it("lose what clients of a lost one ask for until that is known, and they have found another", () => {
+    const text = `architecture: multi-site
+nodes: 2
+state: stateless
+node: {failures: {hardware: {life: {exponential: 1000000000y}, repair: {exponential: 1h}}}}
+sites:
+  - {name: a, nodes: 1, life: {exponential: 10000h}, repair: {exponential: 10h}, detection: {exponential: 1h}, redirect: {exponential: 2h}, restart: immediate}
+  - {name: b, nodes: 1, fails: false}
+`;
+    // Half of the requests, until it is known, and then, where it is still lost (10 in 11), until they turn elsewhere or it is back.
+    const astray = (1 + 10 / 11 / (1 / 2 + 1 / 10)) / 2 / 10_010;
+    expect((1 - ask(text).served.mean!) / astray).toBeCloseTo(1, 3);
+    const misplaced = text.replace(
+      "{name: b, nodes: 1, fails: false}",
+      "{name: b, inside: [{name: c, nodes: 1, redirect: 1h}]}",
+    );
+    expect(problems(misplaced).join()).toContain("is of a whole site");
+    expect(problems(text.replace("multi-site", "hot-standby")).join()).toContain("it is a step of recovery:");
+  });
+
+  it("are two halves, and lag, unless told otherwise", () => {
+    const { understood, design } = (() => {
+      const found = designOf(scenario("architecture: multi-site\nnodes: 5"));
+      if ("complaints" in found) throw new Error("refused");
+      return { understood: found.design.understood, design: found.design };
+    })();
+    expect(understood).toBe("5 active at 2 sites, 2 needed");
+    expect(design.recoveryPoint).toBe("copy");
+  });
+
+  it("must be able to do without any of them", () => {
+    expect(problems("architecture: multi-site\nreplication: {mode: async, maxLag: 1s}").join()).toContain(
+      "nobody is promoted",
+    );
+    const refused = (text: string) => {
+      const found = designOf(scenario(text));
+      return "complaints" in found ? found.complaints.map(({ message }) => message).join() : "";
+    };
+    expect(refused("architecture: multi-site\nnodes: 4\nservice: {need: 3}")).toContain("would not survive that");
+    expect(refused("architecture: multi-site\nnodes: 2\nsites: [{name: a, nodes: 2}]")).toContain("two sites or more");
+  });
+});

@@ -1,0 +1,196 @@
+import { describe, expect, it } from "vitest";
+import { worstLoss } from "../../../src/report/run/lossWords.js";
+import type { Result } from "../../../src/results/result.js";
+import { answer, designOf } from "../../../src/study/answer.js";
+import { type Ask, DEFAULT_ASK } from "../../../src/study/method/ask.js";
+import { problems, scenario } from "../../scenario/catalogue.js";
+
+const HOUR = 3600;
+
+function ask(text: string, how: Partial<Ask> = { method: "exact" }): Result {
+  const found = designOf(scenario(text));
+  if ("complaints" in found) throw new Error(JSON.stringify(found.complaints));
+  return answer(found.scenario, found.design, { ...DEFAULT_ASK, ...how });
+}
+
+const pair = (replication: string, more = "") => `architecture: active-passive
+nodes: 2
+node: {failures: {hardware: {life: {exponential: 100h}, repair: {exponential: 10h}}}}
+crews: unlimited
+detection: immediate
+takeover: immediate
+coverage: 100%
+manualRecovery: {exponential: 5h}
+replication: {${replication}}
+${more}`;
+
+/**
+ * Of a pair by hand, per hour: both work; the standby is lost and writes wait for it; one serves alone; nobody does. Where `old` copies are
+ * promoted, whoever is back first serves; else only the one that served alone does, and a standby that is back before waits for it.
+ */
+function byHand(life: number, repair: number, stall: number, old = false) {
+  const [l, m, s] = [1 / life, 1 / repair, 1 / stall];
+  // Relative to both working. What waits: S(m + s + l) = l. Both lost while it waited: N·2m = l·S.
+  const waits = l / (m + s + l);
+  const alike = (l * waits) / (2 * m);
+  // Both lost after one served alone: D·2m = l(A + E), and of those the old copy is back: E(m + l) = m·D, or serves at once: E = 0.
+  const back = old ? 0 : m / (m + l);
+  const lost = l / (2 * m - l * back);
+  // Both work again: 2l = m(S + A + E).
+  const alone = ((2 * l) / m - waits) / (1 + lost * back);
+  const none = alike + alone * lost * (1 + back);
+  const all = 1 + waits + alone + none;
+  return { both: 1 / all, waits: waits / all, alone: alone / all, none: none / all };
+}
+
+describe("a standby with a copy of its own", () => {
+  it("that every write waits for stops writes when it is lost, until they go on alone", () => {
+    const known = byHand(100, 10, 2);
+    const { unavailability, downtimeByOrigin } = ask(pair("mode: sync, stall: {exponential: 2h}"));
+    expect(unavailability.mean! / (known.waits + known.none)).toBeCloseTo(1, 9);
+    expect(downtimeByOrigin.replication!.mean! / (8766 * HOUR * known.waits)).toBeCloseTo(1, 9);
+  });
+
+  it("that takes over although others wrote while it was away loses that, and is back sooner", () => {
+    const known = byHand(100, 10, 2, true);
+    const of = (rpo: string) => ask(pair("mode: semi-sync, stall: {exponential: 2h}", `objectives: {rpo: ${rpo}}`));
+    const { unavailability, rpo } = of("0s");
+    expect(unavailability.mean! / (known.waits + known.none)).toBeCloseTo(1, 9);
+    expect(known.none).toBeLessThan(byHand(100, 10, 2).none);
+    // The one that served alone is lost, and in half of the cases the other one is back first.
+    const losses = (8766 * known.alone) / 100 / 2;
+    expect(rpo!.causes.alone!.perYear.mean! / losses).toBeCloseTo(1, 9);
+    // As old as the absence has lasted, of which a repair without memory says nothing.
+    expect(of("5h").rpo!.violationsPerYear.mean! / (losses * Math.exp(-5 / 10))).toBeCloseTo(1, 9);
+    expect(ask(pair("mode: sync, stall: {exponential: 2h}", "objectives: {rpo: 0s}")).rpo!.violationsPerYear.mean).toBe(
+      0,
+    );
+  });
+
+  it("loses what its server wrote alone where the place of that is destroyed, however it follows", {
+    tags: "deep",
+  }, () => {
+    const place = (name: string) =>
+      `{name: ${name}, nodes: 1, destroys: true, life: {exponential: 100h}, repair: {exponential: 10h}, restart: immediate}`;
+    const text = `${pair("mode: async").replace("exponential: 100h", "exponential: 1e9h")}\nsites: [${place("a")}, ${place("b")}]`;
+    // One is away for 2l/m of the time that both are there, both for l/2m of that.
+    const one = (2 * 10) / 100;
+    const away = one / (1 + one + (one * 10) / 200);
+    expect(ask(text).rpo!.causes.alone!.perYear.mean! / ((8766 / 100) * away)).toBeCloseTo(1, 5);
+  });
+
+  it("the simulation covers that", () => {
+    const known = byHand(100, 10, 2);
+    const { unavailability } = ask(pair("mode: drbd-c, stall: {exponential: 2h}"), { method: "crude", level: 0.999 });
+    expect(unavailability.low).toBeLessThan(known.waits + known.none);
+    expect(unavailability.high).toBeGreaterThan(known.waits + known.none);
+  });
+
+  it("lags further behind over a line that loses packets: 600 km with a loss of 1 in 10 000 carry 17.4 MB/s", () => {
+    const queue = "mode: async, writes: 10MB/s, link: 125MB/s, burst: 10MB, distance: 600km";
+    const meanOf = (more: string) => ask(pair(queue + more)).rpo!.lossPerIncident!.mean.mean!;
+    // 840 km of fibre take 4.2 ms; 1460 bytes a segment, over the way there and back and the root of the loss (the Mathis equation).
+    const carried = 1460 / (0.0084 * 0.01);
+    expect(meanOf("")).toBeCloseTo(10e6 / 115e6 + 0.0042, 9);
+    expect(meanOf(", loss: 0.01%")).toBeCloseTo(10e6 / (carried - 10e6) + 0.0042, 9);
+    expect(problems(pair(`${queue}, loss: 1%`))[0]).toContain("one connection carries 1.7 MB/s");
+    expect(problems(pair("mode: async, loss: 1%"))[0]).toContain("say writes, link and burst");
+  });
+
+  it("that lags behind loses what it lacks at each takeover, and stops nothing", () => {
+    const { both, waits, none } = byHand(100, 10, 1e-9);
+    const { unavailability, rpo } = ask(pair("mode: async, lag: {exponential: 60s}", "objectives: {rpo: 60s}"));
+    expect(unavailability.mean! / none).toBeCloseTo(1, 6);
+    expect(waits).toBeLessThan(1e-9);
+    const takeovers = (8766 / 100) * both;
+    expect(rpo!.violationsPerYear.mean! / (takeovers * Math.exp(-1))).toBeCloseTo(1, 6);
+    expect(rpo!.lossPerIncident!.mean.mean).toBe(60);
+  });
+
+  it("lags as long as bursts queue for the line: 1 GB at a time, 50 of 100 MB/s used, 20 s", () => {
+    const { rpo } = ask(pair("mode: async, writes: 50MB/s, link: 100MB/s, burst: 1GB", "objectives: {rpo: 60s}"));
+    expect(rpo!.lossPerIncident!.mean.mean).toBeCloseTo(20, 9);
+    expect(rpo!.lossPerIncident!.p95.mean).toBeCloseTo(20 * Math.log(20), 6);
+  });
+
+  it("that is far away is older by the way there, and makes a write wait there and back", () => {
+    // 5 µs/km on a line 1.4 times as long: 1000 km are 7 ms there, 14 ms there and back.
+    const { rpo } = ask(pair("mode: async, lag: {exponential: 1s}, distance: 1000km", "objectives: {rpo: 1s}"));
+    expect(rpo!.lossPerIncident!.mean.mean).toBeCloseTo(1.007, 9);
+    expect(rpo!.lossPerIncident!.p50.mean).toBeCloseTo(0.007 + Math.LN2, 9);
+    const told = (within: string) =>
+      ask(pair(`mode: sync, distance: 1000km, writeWithin: ${within}`)).warnings.filter(
+        ({ code }) => code === "copy-too-far",
+      );
+    expect(told("13ms")[0]!.text).toContain("14 ms for the copy and back, more than 13 ms");
+    expect(told("15ms")).toEqual([]);
+  });
+
+  it("that is too old is promoted by a person only", () => {
+    const of = (maxLag: string) => ask(pair(`mode: async, lag: {exponential: 60s}, maxLag: ${maxLag}`)).downtimeByPhase;
+    const share = 1 - Math.exp(-1);
+    const byPeople = ask(pair("mode: async, lag: {exponential: 60s}").replace("coverage: 100%", `coverage: ${share}`));
+    expect(of("60s").manualRecovery!.mean! / byPeople.downtimeByPhase.manualRecovery!.mean!).toBeCloseTo(1, 9);
+    expect(of("1h").manualRecovery?.mean ?? 0).toBeLessThan(1e-9);
+  });
+
+  it("loses no more than maxLag by itself, and more where a person promotes it before the server is back", () => {
+    const [life, lag, coverage] = [1e7, 60, 0.7];
+    const text = (rpo: number) =>
+      pair("mode: async, lag: {exponential: 60s}, maxLag: 60s", `objectives: {rpo: ${rpo}s}`)
+        .replace("exponential: 100h", `exponential: ${life}h`)
+        .replace("coverage: 100%", `coverage: ${coverage}`);
+    // A person takes 5 h and the repair 10 h, both without memory.
+    const byPerson = 10 / (10 + 5);
+    const newer = coverage + (1 - coverage) * byPerson;
+    const older = (seconds: number) => Math.exp(-seconds / lag);
+    const beyond = (seconds: number) =>
+      seconds < lag ? newer * (older(seconds) - older(lag)) + byPerson * older(lag) : byPerson * older(seconds);
+    for (const seconds of [0, 30, 60, 90]) {
+      const { rpo } = ask(text(seconds));
+      expect(rpo!.violationsPerYear.mean! / ((8766 / life) * beyond(seconds))).toBeCloseTo(1, 4);
+      // Up to its mean an exponential comes to (1 − 2/e) of that, and beyond to 2/e.
+      const sum = newer * (1 - 2 / Math.E) + (byPerson * 2) / Math.E;
+      expect(rpo!.lossPerIncident!.mean.mean! / (lag * (sum / beyond(0)))).toBeCloseTo(1, 4);
+      expect(rpo!.causes.takeover!.longestByItself).toBe(60);
+    }
+    const { rpo } = ask(text(30).replace(`${life}h`, "1000h"), { method: "crude", level: 0.999 });
+    const known = (8766 / 1000) * beyond(30);
+    expect(rpo!.violationsPerYear.low).toBeLessThan(known);
+    expect(rpo!.violationsPerYear.high).toBeGreaterThan(0.98 * known);
+  });
+
+  it("that is always new enough, or never, has one age", () => {
+    const of = (maxLag: string) => ask(pair(`mode: async, lag: 30s, maxLag: ${maxLag}`)).rpo!;
+    expect(of("1min").causes.takeover).toMatchObject({ longest: 30 });
+    expect(of("1min").causes.takeover).not.toHaveProperty("longestByItself");
+    expect(of("10s").causes.takeover).toMatchObject({ longest: 30, longestByItself: 0 });
+    expect(of("10s").lossPerIncident!.mean.mean).toBe(30);
+  });
+
+  it("says what is lost at worst by itself, and by a person", () => {
+    const of = (maxLag: string) => worstLoss(ask(pair(`mode: async, lag: {uniform: [0s, 60s]}${maxLag}`)));
+    expect(of(", maxLag: 20s")).toBe("20 s at worst by a takeover, 1 min if a person promotes an older copy");
+    expect(of("")).toBe("1 min at worst, by a takeover: the copy that takes over lags behind");
+  });
+
+  it("is never lost unseen, as whoever writes to it notices", () => {
+    const of = (latent: string) =>
+      ask(pair("mode: async, lag: 1s", `standby: {latent: ${latent}, test: {exponential: 1000h}}`)).unavailability
+        .mean!;
+    expect(of("90%") / of("0%")).toBeCloseTo(1, 9);
+  });
+
+  it("says what cannot be", () => {
+    const of = (replication: string, design = "active-passive") =>
+      problems(`architecture: ${design}\nreplication: {${replication}}`).join("\n");
+    expect(of("mode: sync, lag: 3s")).toContain("means nothing with sync");
+    expect(of("mode: async, stall: 3s")).toContain("waits for nobody");
+    expect(of("mode: async, writes: 5MB/s, link: 4MB/s, burst: 1GB")).toContain("falls behind for ever");
+    expect(of("mode: async, writes: 1MB/s, link: 4MB/s, burst: 0GB")).toContain("burst: must be more than nothing");
+    expect(of("mode: async, writes: 5MB/s")).toContain("needs link and burst too");
+    expect(of("mode: async, lag: 1s, writes: 5MB/s, link: 9MB/s, burst: 1GB")).toContain("keep one");
+    expect(of("mode: async", "n+1")).toContain("active-passive");
+    expect(of("mode: asinc")).toContain("async");
+  });
+});

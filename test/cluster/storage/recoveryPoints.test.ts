@@ -1,0 +1,125 @@
+import { describe, expect, it } from "vitest";
+import type { Result } from "../../../src/results/result.js";
+import { answer, designOf } from "../../../src/study/answer.js";
+import { type Ask, DEFAULT_ASK } from "../../../src/study/method/ask.js";
+import { problems, scenario } from "../../scenario/catalogue.js";
+
+const HOUR = 3600;
+const YEAR = 8766 * HOUR;
+
+function ask(text: string, how: Partial<Ask> = { method: "exact" }): Result {
+  const found = designOf(scenario(text));
+  if ("complaints" in found) throw new Error(JSON.stringify(found.complaints));
+  return answer(found.scenario, found.design, { ...DEFAULT_ASK, ...how });
+}
+
+const calm = `node: {failures: {hardware: {life: {exponential: 1000000000y}, repair: {exponential: 1h}}}}
+detection: immediate
+takeover: immediate
+coverage: 100%
+objectives: {rpo: 1h}
+`;
+/** A disk lost once in 1000 h and restored in 50 h; a deletion once in 960 h, over after 40 h. */
+const disk =
+  "storage: {kind: local, life: {exponential: 1000h}, rebuild: {exponential: 1h}, restore: {exponential: 50h}}\n";
+const deletion = "corruption: {every: {exponential: 960h}, found: {exponential: 10h}, restore: {exponential: 30h}}\n";
+const pair = `architecture: active-passive\n${calm}`;
+const worst = ({ rpo }: Result) => ({
+  storage: rpo?.causes.storage?.longest,
+  corruption: rpo?.causes.corruption?.longest,
+  max: rpo?.lossPerIncident?.max,
+});
+
+describe("how much is lost at an incident", () => {
+  it("is the last backup's with the storage and by a deletion: nightly, of 3 h, 27 h at worst", () => {
+    const answered = ask(`${pair}${disk}${deletion}backup: {every: 24h, takes: 3h}`);
+    expect(worst(answered)).toEqual({ storage: 27 * HOUR, corruption: 27 * HOUR, max: 27 * HOUR });
+    // Each age from 3 h to 27 h alike: none within 1 h.
+    const { violationsPerYear, causes, lossPerIncident } = answered.rpo!;
+    expect(causes.storage!.perYear.mean! / (YEAR / (1050 * HOUR))).toBeCloseTo(1, 6);
+    expect(causes.corruption!.perYear.mean! / (YEAR / (1000 * HOUR))).toBeCloseTo(1, 6);
+    expect(violationsPerYear.mean! / (8766 / 1050 + 8766 / 1000)).toBeCloseTo(1, 6);
+    expect(lossPerIncident!.p95.mean! / HOUR).toBeCloseTo(3 + 0.95 * 24, 6);
+  });
+
+  it("is minutes where the log is shipped; a snapshot saves from a deletion, and is lost with the storage", () => {
+    const logged = ask(`${pair}${disk}${deletion}backup: {every: 24h, takes: 3h, logs: {every: 5min, takes: 30s}}`);
+    expect(worst(logged)).toEqual({ storage: 330, corruption: 330, max: 330 });
+    expect(logged.rpo!.verdict).toBe("met");
+    const snapped = ask(`${pair}${disk}${deletion}backup: {every: 24h, takes: 3h, snapshots: 1h}`);
+    expect(worst(snapped)).toEqual({ storage: 27 * HOUR, corruption: HOUR, max: 27 * HOUR });
+    // Storage alone exceeds an hour; of all incidents, a deletion loses less in 1000⁻¹ of 1000⁻¹ + 1050⁻¹.
+    const { violationsPerYear, lossPerIncident } = snapped.rpo!;
+    expect(violationsPerYear.mean! / (8766 / 1050)).toBeCloseTo(1, 6);
+    const share = 1050 / 2050;
+    expect(lossPerIncident!.p5.mean! / HOUR).toBeCloseTo(0.05 / share, 5);
+    expect(lossPerIncident!.mean.mean! / HOUR).toBeCloseTo(share * 0.5 + (1 - share) * 15, 5);
+    expect(lossPerIncident!.p95.mean! / HOUR).toBeCloseTo(27 - (24 * 0.05) / (1 - share), 5);
+  });
+
+  const rooms = (
+    backup: string,
+    server = 1,
+  ) => `backup: {every: 24h, takes: 3h, declare: immediate, provision: immediate, restore: {exponential: 1h}, ${backup}}
+sites:
+  - {name: A, kind: room, nodes: ${server}, destroys: true, life: {exponential: 900h}, repair: {exponential: 100h}, detection: immediate, restart: immediate}
+  - {name: B, kind: room, nodes: 0, fails: false}
+`;
+
+  it.each([
+    ["backup-and-restore", 1],
+    ["active-passive", 2],
+  ])("of %s is everything where the room that burns holds the backup too", (design, nodes) => {
+    const of = (backup: string) => ask(`architecture: ${design}\n${calm}${rooms(backup, nodes)}`);
+    const beside = of("in: A");
+    expect(beside.rpo!.causes.everything!.perYear.mean! / 8.766).toBeCloseTo(1, 6);
+    expect(beside.rpo!.lossPerIncident!.max).toBeNull();
+    expect(beside.rpo!.verdict).toBe("missed");
+    expect(beside.warnings.map(({ code }) => code)).toContain("backup-beside-data");
+    for (const apart of [of("in: B"), of("snapshots: 1h")]) {
+      expect(apart.rpo!.causes.everything).toBeUndefined();
+      expect(apart.rpo!.causes.storage!.perYear.mean! / 8.766).toBeCloseTo(1, 6);
+      expect(apart.rpo!.lossPerIncident!.max).toBe(27 * HOUR);
+      expect(apart.warnings.map(({ code }) => code)).not.toContain("backup-beside-data");
+    }
+  });
+
+  it("storage that burns with its room is restored once the room is back, unless it burns again meanwhile", () => {
+    const text = `${pair}storage: {kind: local, life: {exponential: 1000000000y}, rebuild: {exponential: 1h}, restore: {exponential: 50h}, in: A}
+backup: {in: A}
+sites:
+  - {name: A, kind: room, nodes: 0, destroys: true, life: {exponential: 900h}, repair: {exponential: 100h}}
+  - {name: B, kind: room, nodes: 2, fails: false}
+`;
+    const exact = ask(text);
+    expect(exact.unavailability.mean!).toBeCloseTo((100 + 1 / (1 / 50 + 1 / 900)) / 1000, 8);
+    const crude = ask(text, { method: "crude", level: 0.999, maxEvents: 60_000 });
+    for (const figure of ["unavailability", "outagesPerYear"] as const) {
+      expect(exact[figure].mean!).toBeGreaterThan(crude[figure].low);
+      expect(exact[figure].mean!).toBeLessThan(crude[figure].high);
+    }
+    const [known, seen] = [exact, crude].map(({ rpo }) => rpo!.causes.everything!.perYear);
+    expect(known!.mean!).toBeGreaterThan(seen!.low);
+    expect(known!.mean!).toBeLessThan(seen!.high);
+  });
+
+  it("is the same for one server that works on storage; without any, what is lost with it is gone", () => {
+    const { rpo } = ask(`architecture: single\n${calm}${disk}`);
+    expect(rpo!.causes.storage!.perYear.mean! / (8766 / 1050)).toBeCloseTo(1, 6);
+    expect(rpo!.violationsPerYear.mean).toBe(rpo!.causes.storage!.perYear.mean);
+    const alone = ask(`architecture: single\n${calm}`);
+    expect(alone.rpo!.verdict).toBe("missed");
+    expect(alone.objectives.find(({ name }) => name === "rpo")!.got).not.toContain("not known");
+  });
+
+  it("says what cannot be", () => {
+    const of = (backup: string) => problems(`architecture: backup-and-restore\nbackup: {${backup}}`).join("\n");
+    expect(of("in: cellar")).toContain("there are no sites:");
+    expect(of("logs: 0s")).toContain("longer than nothing");
+    expect(of("logs: {every: 0s}")).toContain("longer than nothing");
+    expect(of("snapshots: 0s")).toContain("longer than nothing");
+    expect(of("logs: often")).toContain("backup.logs");
+    expect(of("every: 0s")).toContain("longer than nothing");
+    expect(of("every: 1h, takes: 2h")).toContain("complete before the next");
+  });
+});

@@ -1,0 +1,76 @@
+import { describe, expect, it } from "vitest";
+import type { Result } from "../../../src/results/result.js";
+import { answer, designOf } from "../../../src/study/answer.js";
+import { type Ask, DEFAULT_ASK } from "../../../src/study/method/ask.js";
+import { problems, scenario } from "../../scenario/catalogue.js";
+
+const MOST = { maxEvents: 60_000, level: 0.999 };
+
+function ask(text: string, how: Partial<Ask>): Result {
+  const found = designOf(scenario(text));
+  if ("complaints" in found) throw new Error(JSON.stringify(found.complaints));
+  return answer(found.scenario, found.design, { ...DEFAULT_ASK, ...how });
+}
+
+const pair = (more: string) => `architecture: active-passive
+node: {failures: {hardware: {life: {exponential: 1000000h}, repair: {exponential: 1h}}}}
+detection: immediate
+takeover: 30s
+coverage: 100%
+${more}
+`;
+const SAN = "volume: {kind: san, detach: 5s, attach: 15s, log: 9GB, replay: 100MB/s}";
+
+describe("what a service with data waits for before it serves again", () => {
+  it("is its storage and its log: of 95 s 30 s start, 20 s to have the disk, 45 s replay on average", {
+    tags: "deep",
+  }, () => {
+    const seconds = (more: string) => {
+      const { downtimeByPhase, outagesPerYear } = ask(pair(more), { method: "exact" });
+      return downtimeByPhase.failover!.mean! / outagesPerYear.mean!;
+    };
+    expect(seconds(SAN)).toBeCloseTo(95, 2);
+    expect(seconds("")).toBeCloseTo(30, 2);
+    const { notes } = ask(pair(SAN), { method: "exact" });
+    expect(notes.join("\n")).toContain("1.58 min on average: 30 s start, 5 s detach, 15 s attach, 45 s replay");
+  });
+
+  it("lasts longest where the crash comes just before a checkpoint: anything from 50 s to 140 s alike", () => {
+    const { outageDuration } = ask(pair(SAN).replace("1000000h", "10000h"), { method: "crude", ...MOST });
+    const { p5, p50 } = outageDuration!;
+    for (const [quantile, known] of [
+      [p5, 54.5],
+      [p50, 95],
+    ] as const) {
+      expect(quantile.low).toBeLessThan(known * 1.01);
+      expect(quantile.high).toBeGreaterThan(known * 0.99);
+    }
+  });
+
+  it("is the log alone where the service starts again in place, and nothing for one without data", () => {
+    const text = (more: string) => `architecture: single
+node: {failures: {os: {life: {exponential: 1000h}, repair: {exponential: 100s}, recovery: in-place, crew: false}}}
+detection: immediate
+${more}`;
+    const down = (more: string) => {
+      const { unavailability: u } = ask(text(more), { method: "exact" });
+      return (u.mean! / (1 - u.mean!)) * 3_600_000;
+    };
+    expect(down("volume: {kind: local, log: 4GB, replay: 100MB/s}")).toBeCloseTo(120, 4);
+    expect(down("volume: {kind: local, log: 0GB}")).toBeCloseTo(100, 4);
+    expect(down("")).toBeCloseTo(100, 4);
+  });
+
+  it("says what cannot be", () => {
+    const of = (more: string) => problems(pair(more)).join("\n");
+    expect(of("volume: local")).toContain("nobody can take over");
+    expect(of("volume: drbd")).toContain("replication: {mode: drbd-c}");
+    expect(of("volume: drbd\nreplication: {mode: drbd-c}")).toBe("");
+    expect(of("volume: san\nreplication: {mode: drbd-c}")).toContain("a copy of its own");
+    expect(of("volume: san\nstate: stateless")).toContain("means nothing with state: stateless");
+    expect(of("volume: {kind: san, replay: 0MB/s}")).toContain("never end");
+    expect(of("volume: {kind: san, log: 0GB, replay: 1MB/s}")).toContain("there is no log");
+    expect(of("volume: usb")).toContain("san, nas, ceph");
+    expect(problems("architecture: quorum\nvolume: san").join()).toContain("each member has the data already");
+  });
+});

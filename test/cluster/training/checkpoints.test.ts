@@ -1,0 +1,67 @@
+import { describe, expect, it } from "vitest";
+import { checkpointsIn, daly, optimum, savedPerRun, young } from "../../../src/study/work/checkpoints/checkpoints.js";
+import { ageAtInterruption } from "../../../src/study/work/checkpoints/interrupted.js";
+
+const MIN = 60;
+const DAY = 1440 * MIN;
+
+describe("the best interval between checkpoints of 5 min, with a failure a day", () => {
+  const best = optimum(5 * MIN, DAY);
+
+  it("is Young's 120 min to first order, Daly's to third, and 116.690073327 min", () => {
+    expect(young(5 * MIN, DAY) / MIN).toBeCloseTo(120, 12);
+    expect(Math.abs(daly(5 * MIN, DAY) - best)).toBeLessThan(0.001 * MIN);
+    expect(best / MIN).toBeCloseTo(116.690073327, 8);
+  });
+
+  it("makes 91.2605631379 % of the time work that lasts, where it takes 10 min to begin again", () => {
+    const cycle = DAY * Math.exp(10 / 1440);
+    expect(savedPerRun({ every: best, stall: 5 * MIN, lag: 0 }, DAY) / cycle).toBeCloseTo(0.912605631379, 12);
+  });
+});
+
+it.each([
+  [1, 1e6],
+  [300, 7000],
+  [300, 300],
+  [3000, 300],
+])("no interval saves more than the best, for checkpoints of %d s and failures %d s apart", (stall, between) => {
+  const saved = (every: number) => savedPerRun({ every, stall, lag: 0 }, between);
+  const best = optimum(stall, between);
+  for (const factor of [0.5, 0.9, 0.99, 1.01, 1.1, 2]) expect(saved(factor * best)).toBeLessThan(saved(best));
+});
+
+it.each([
+  { every: 3600, stall: 300, lag: 0 },
+  { every: 600, stall: 0, lag: 60 },
+  { every: 600, stall: 5, lag: 900 },
+])("the mean work saved is that of runs of every length, each counted: %o", (plan) => {
+  const between = 5000;
+  const step = 0.5;
+  let sum = 0;
+  for (let run = step / 2; run < 60 * between; run += step)
+    sum += ((checkpointsIn(plan, run) * plan.every * step) / between) * Math.exp(-run / between);
+  expect(savedPerRun(plan, between) / sum).toBeCloseTo(1, 4);
+});
+
+it.each([
+  { every: 3600, stall: 300, lag: 0 },
+  { every: 600, stall: 5, lag: 900 },
+])("what an interruption undoes is the rest of runs of every length: %o", (plan) => {
+  const between = 5000;
+  const age = ageAtInterruption(plan, between);
+  const step = 0.5;
+  const segment = plan.every + plan.stall;
+  let [mean, half, longest] = [0, 0, 0];
+  for (let run = step / 2; run < 60 * between; run += step) {
+    const lost = run - checkpointsIn(plan, run) * segment;
+    const chance = (step / between) * Math.exp(-run / between);
+    longest = Math.max(longest, lost);
+    mean += lost * chance;
+    if (lost > segment / 2) half += chance;
+  }
+  expect(age.longest / longest).toBeCloseTo(1, 2);
+  expect(age.mean / mean).toBeCloseTo(1, 4);
+  expect(age.beyond(segment / 2)).toBeCloseTo(half, 3);
+  for (const share of [0.01, 0.3, 0.9]) expect(1 - age.beyond(age.within(share))).toBeCloseTo(share, 10);
+});

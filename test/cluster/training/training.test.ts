@@ -1,0 +1,245 @@
+import { describe, expect, it } from "vitest";
+import type { Result } from "../../../src/results/result.js";
+import type { Ask } from "../../../src/study/method/ask.js";
+import { answered } from "../../scenario/answered.js";
+import { problems } from "../../scenario/catalogue.js";
+
+const MIN = 60;
+const HOUR = 3600;
+const DAY = 24 * HOUR;
+
+const ask = (text: string, how: Partial<Ask> = {}) => answered(text, { method: "crude", level: 0.999, ...how });
+
+/** 24 servers of which one fails a day; it is replaced at once, and the job begins again after 10 min. */
+const daily = (checkpoints: string, more = "") => `architecture: training
+nodes: 24
+node: {failures: {gpu: {life: {exponential: 24d}, repair: immediate, crew: false}}}
+detection: immediate
+takeover: immediate
+coverage: 100%
+horizon: 2y
+checkpoints: {restart: 10min, ${checkpoints}}
+${more}`;
+
+/** One server that never fails, and slows down. */
+const slowing = (stragglers: string, checkpoints: string) => `architecture: training
+nodes: 1
+node: {failures: {gpu: {life: {exponential: 1000000000y}, repair: immediate, crew: false}}}
+takeover: immediate
+coverage: 100%
+horizon: 4y
+stragglers: {${stragglers}, repair: immediate}
+checkpoints: {${checkpoints}}`;
+
+function expectCovers(result: Result, name: string, value: number): void {
+  const { low, high } = result.figures[name]!;
+  expect(low, `${name} is ${value}`).toBeLessThanOrEqual(value);
+  expect(high, `${name} is ${value}`).toBeGreaterThanOrEqual(value);
+  expect((high - low) / value, `${name} is known well`).toBeLessThan(0.1);
+}
+
+describe("a training job that a failure a day interrupts", () => {
+  const cycle = DAY * Math.exp(10 / 1440);
+
+  it("with the best interval is at work 91.26 % of the time", () => {
+    const result = ask(daily("every: optimal, takes: 5min"));
+    expect(result.figures.checkpointEvery!.mean! / MIN).toBeCloseTo(116.690073327, 8);
+    expect(result.figures.youngEvery!.mean! / MIN).toBeCloseTo(120, 10);
+    expectCovers(result, "effectiveTime", 0.912605631379);
+    expectCovers(result, "betweenInterruptions", DAY);
+    const { effectiveTime, checkpointTime, lostTime } = result.figures;
+    const whole = [effectiveTime!, checkpointTime!, lostTime!, result.unavailability].map(({ mean }) => mean!);
+    expect(whole.reduce((sum, share) => sum + share)).toBeCloseTo(1, 9);
+  });
+
+  it.each([
+    ["forget their age", "{exponential: 24d}"],
+    ["remember it", "{weibull: {shape: 2, mean: 24d}}"],
+  ])("is as seldom interrupted again while it stands still as idle nodes fail, where they %s", (_, life) => {
+    const idle = daily("every: 2h, takes: 5min", "survivorsFailWhileDown: false").replace("{exponential: 24d}", life);
+    const { unavailability, outageDuration } = ask(idle);
+    expect(outageDuration!.max).toBeCloseTo(10 * MIN, 6);
+    // A day until one of the 24 fails, and 10 min without.
+    const down = 10 / (1440 + 10);
+    expect(unavailability.low).toBeLessThan(down);
+    expect(unavailability.high).toBeGreaterThan(down);
+  });
+
+  it("loses what an asynchronous checkpoint has not yet written", () => {
+    const result = ask(daily("every: 2h, takes: 1h, asynchronous: true"));
+    const saved = (2 * HOUR * Math.exp(-1 / 24)) / Math.expm1(2 / 24);
+    expectCovers(result, "effectiveTime", saved / cycle);
+    expect(result.figures.checkpointTime!.mean).toBeNull();
+  });
+
+  it("loses at each interruption what its RPO counts", () => {
+    const found = ask(daily("every: 2h, takes: 5min", "objectives: {rpo: 1h}"));
+    const { rpo, figures, outagesPerYear } = found;
+    expect(rpo!.verdict).toBe("missed");
+    expectCovers(found, "lostPerInterruption", rpo!.lossPerIncident!.mean.mean!);
+    expect(rpo!.causes.interruption!.perYear.mean! / (365.25 * figures.interruptionsPerDay!.mean!)).toBeCloseTo(1, 2);
+    expect(rpo!.causes.interruption!.perYear.mean! / outagesPerYear.mean!).toBeCloseTo(1, 2);
+    expect(ask(daily("every: 2h, takes: 5min", "objectives: {rpo: 125min}"), { replications: 2 }).rpo!.verdict).toBe(
+      "met",
+    );
+  });
+
+  it("without checkpoints starts over", () => {
+    expectCovers(ask(daily("every: never, work: 2d").replace("2y", "4y")), "jobTakes", cycle * Math.expm1(2));
+  });
+
+  it("saves nothing of a job longer than any year, from the first day that counts", { tags: "deep" }, () => {
+    const text = daily("every: never, work: 10d, takes: 5min").replace("2y", "1y");
+    const exact = (10 * DAY) / Math.expm1(10) / cycle;
+    const { low, high } = ask(text, { replications: 2000 }).figures.effectiveTime!;
+    expect(low).toBeLessThan(exact);
+    expect(high).toBeGreaterThan(exact);
+    // A job that is new on the first day has a day of work then that is not lost yet: 0.3 % of the year.
+    expect(high).toBeLessThan(0.002);
+  });
+
+  it("writes no checkpoint while it hangs", () => {
+    const found = ask(
+      slowing("every: {exponential: 20h}, speed: 0%, found: 5h", "every: 2h, takes: 1min, restart: 5min"),
+    );
+    const saved = (2 * HOUR) / Math.expm1((121 * MIN) / (20 * HOUR));
+    const cycle = 20 * HOUR + 5 * HOUR + 5 * MIN;
+    expectCovers(found, "effectiveTime", saved / cycle);
+    expectCovers(found, "slowTime", (5 * HOUR) / cycle);
+  });
+
+  it("is solved by the renewal formula where every law is memoryless", () => {
+    const text = daily("every: 2h, takes: 5min, work: 30d").replace("restart: 10min", "restart: {exponential: 10min}");
+    const { effectiveTime, jobTakes } = ask(text, { method: "exact" }).figures;
+    // What takes an exponential time to begin again is as near to it after a further failure as before.
+    const saved = (2 * HOUR) / Math.expm1((125 * MIN) / DAY) / (DAY + 10 * MIN);
+    expect(effectiveTime!.mean! / saved).toBeCloseTo(1, 9);
+    expect((jobTakes!.mean! * saved) / (30 * DAY)).toBeCloseTo(1, 9);
+    expectCovers(ask(text), "effectiveTime", saved);
+  });
+
+  // A server slows down 40 h after it is back, and is taken out after 20 h; of these the job is slow but for what passed before its restart of 4 h.
+  const slow = 20 - (4 - 40 * (1 - Math.exp(-4 / 40)));
+
+  it("waits for a slow node until it is found and taken out", () => {
+    const found = ask(
+      slowing(
+        "every: {exponential: 40h}, speed: 60%, found: 20h",
+        "every: 1s, takes: 1s, asynchronous: true, restart: 4h",
+      ),
+    );
+    const shares = { slowTime: (0.4 * slow) / 60, effectiveTime: (56 - 0.4 * slow) / 60 };
+    for (const [name, share] of Object.entries(shares)) expectCovers(found, name, share);
+    expect(Object.keys(found.downtimeByOrigin)).toEqual(["straggler"]);
+  });
+
+  it("loses nothing to a slow node while a checkpoint is written, and never more time than there is", () => {
+    const found = ask(
+      slowing("every: {exponential: 40h}, speed: 60%, found: 20h", "every: 1s, takes: 9s, restart: 4h"),
+    );
+    const shares = { slowTime: (0.4 * slow) / 600, effectiveTime: (56 - 0.4 * slow) / 600 };
+    for (const [name, share] of Object.entries(shares)) expectCovers(found, name, share);
+  });
+
+  it("is solved as it is simulated, its restart charged to what stopped it", () => {
+    const text = daily("every: 1h, takes: 5min", "service: {spares: 1}")
+      .replace("nodes: 24", "nodes: 4")
+      .replace("repair: immediate", "repair: {exponential: 3d}")
+      .replace("restart: 10min", "restart: {exponential: 6h}")
+      .replace("horizon: 2y", "horizon: 20y");
+    const exact = ask(text, { method: "exact" });
+    const { low, high } = ask(text).unavailability;
+    expect(exact.unavailability.mean).toBeGreaterThan(low);
+    expect(exact.unavailability.mean).toBeLessThan(high);
+    const total = (causes: Result["downtimeByPhase"]) =>
+      Object.values(causes).reduce((sum, { mean }) => sum + mean!, 0);
+    expect(total(exact.downtimeByPhase) / exact.downtimePerYear.mean!).toBeCloseTo(1, 9);
+    expect(total(exact.downtimeByOrigin) / exact.downtimePerYear.mean!).toBeCloseTo(1, 9);
+    expect(Object.keys(exact.downtimeByPhase)).toEqual(["capacityLost", "restart"]);
+  });
+});
+
+// Meta, "Revisiting Reliability in Large-Scale Machine Learning Research Clusters", HPCA 2025 (arXiv 2410.21680): 6.50 failures a
+// 1000 node-days, 8 GPUs a node, 5 min to begin again, checkpoints that cost nothing.
+describe("the clusters of Meta", { tags: "deep" }, () => {
+  const run = (nodes: number, every: string) =>
+    ask(
+      `architecture: training
+nodes: ${nodes}
+node: {failures: {gpu: {life: {exponential: {rate: 0.0065/d}}, repair: immediate, crew: false}}}
+detection: immediate
+takeover: immediate
+coverage: 100%
+horizon: 30d
+warmup: 1d
+checkpoints: {every: ${every}, takes: 0s, restart: 5min}`,
+      { replications: 10 },
+    );
+
+  it.each([
+    [16_384, 1.8, 1],
+    [131_072, 0.23, 2],
+  ])("%d GPUs run %d h between failures", (gpus, published, digits) => {
+    const hours = run(gpus / 8, "5min").figures.betweenInterruptions!.mean! / HOUR;
+    expect(Number(hours.toFixed(digits))).toBeCloseTo(published, 10);
+  });
+
+  it.each([
+    [60 * MIN, 0.7, 1],
+    [5 * MIN, 0.93, 2],
+  ])("16 000 GPUs with a checkpoint every %d s are at work %d of the time", (every, published, digits) => {
+    const between = DAY / (2000 * 0.0065);
+    // Theirs, E[ETTR] = 1 − N·r·(u0 + Δt/2), is the first order of the renewal formula, which the simulation covers.
+    expect(Number((1 - (5 * MIN + every / 2) / between).toFixed(digits))).toBe(published);
+    const renewal = every / (between * Math.exp((5 * MIN) / between) * Math.expm1(every / between));
+    expect(Number(renewal.toFixed(digits))).toBe(published);
+    expectCovers(run(2000, `${every}s`), "effectiveTime", renewal);
+  });
+});
+
+// Interruptions in 54 days on 2048 servers (arXiv 2407.21783, table 5); the other 126 are in kinds of their own there.
+describe("Llama 3, had only the first half of its 54 days been known", () => {
+  const COUNTS = { gpu: 148, memory: 72, network: 35, sram: 19, system: 17, cpu: 2, other: 126 };
+
+  it("the interruptions of the whole are within the Poisson interval of what is forecast", () => {
+    // Half of each kind, odd ones rounded down and up in turn.
+    let odd = 0;
+    const halves = Object.entries(COUNTS).map(([kind, n]) => [kind, n % 2 ? (n + (odd++ % 2 ? 1 : -1)) / 2 : n / 2]);
+    const modes = halves.map(
+      ([kind, n]) => `${kind}: {life: {exponential: ${(27 * 2048) / Number(n)}d}, repair: immediate}`,
+    );
+    const { mission } = ask(
+      `architecture: training
+nodes: 2048
+node: {failures: {${modes.join(", ")}}}
+detection: immediate
+takeover: immediate
+coverage: 100%
+crews: unlimited
+horizon: 54d
+warmup: 0s
+checkpoints: {restart: 1s}`,
+      { replications: 10 },
+    );
+    const forecast = mission!.outages.mean!;
+    expect(Math.abs(forecast - 419)).toBeLessThan(1.96 * Math.sqrt(forecast));
+  });
+});
+
+describe("checkpoints that cannot be", () => {
+  it.each([
+    ["architecture: single\ncheckpoints: {every: 1h}", "checkpoints: means nothing where nodes do not all do one job"],
+    ["architecture: n+1\nstragglers: {every: 30d}", "stragglers: means nothing where nodes do not wait"],
+    ["architecture: training\ncheckpoints: {every: never}", "say how long it takes (work:)"],
+    ["architecture: training\ncheckpoints: {every: 0s}", "must be more than nothing"],
+    ["architecture: training\ncheckpoints: {every: often}", "checkpoints.every"],
+    ["architecture: training\ncheckpoints: {takes: 0s}", "makes it best to save all the time"],
+    ["architecture: training\ncheckpoints: {stall: 5s}", "is of asynchronous checkpoints"],
+    ["architecture: training\ncheckpoints: {asynchronous: true, takes: 5s, stall: 6s}", "longer than the 5 s"],
+    ["architecture: training\ncheckpoints: {asynchronous: true, stall: 1h}", "longer than the 20 s"],
+    ["architecture: training\ncheckpoints: {asynchronous: true, takes: 2h, every: 1h}", "while the last"],
+    ["architecture: training\ncheckpoints: {restart: immediate}", "takes some time"],
+  ])("%j: %s", (text, message) => {
+    expect(problems(text).join("\n")).toContain(message);
+  });
+});

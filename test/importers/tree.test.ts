@@ -1,0 +1,54 @@
+import fc from "fast-check";
+import { expect, it } from "vitest";
+import { stringify } from "yaml";
+import { hostOf, linesOf, sourceOf } from "../../src/input/source/source.js";
+import { treesOf } from "../../src/input/source/tree.js";
+
+const trees = (text) => treesOf(sourceOf("f", text));
+const leavesOf = (tree) => (tree.text === undefined ? [...tree.items, ...tree.entries].flatMap(leavesOf) : [tree.text]);
+const leavesIn = (value) =>
+  typeof value === "object" ? Object.values(value ?? {}).flatMap(leavesIn) : [String(value)];
+
+it("holds the words that JSON.parse finds, written as JSON or as YAML", () => {
+  fc.assert(
+    fc.property(fc.json({ maxDepth: 4 }), (json) => {
+      const value = { top: JSON.parse(json) };
+      for (const text of [JSON.stringify(value, null, "\t"), stringify(value)])
+        expect(leavesOf(trees(text)[0])).toEqual(leavesIn(value));
+    }),
+    { seed: 1 },
+  );
+});
+
+it("knows lines, merges blocks, and takes the last of a key", () => {
+  const [first, second] = trees("base: &b {a: 1, b: 2}\nown:\n  b: 3\n  <<: *b\n  b: 4\n---\nx: y\n");
+  expect(first.get("own").entries.map(({ key, text, at }) => [key, text, at.line])).toEqual([
+    ["a", "1", 1],
+    ["b", "4", 5],
+  ]);
+  expect(second.get("x", "absent")).toMatchObject({ exists: false, at: { line: 7 } });
+  expect(trees('{"a": 1}\n\n{"a": 2}').map((tree) => tree.get("a").at.line)).toEqual([1, 3]);
+});
+
+it.each([
+  ['{"a": [1, 2', "is it cut off?"],
+  ["[".repeat(50_000), "nests too deeply"],
+  ["a:\n  b: 1\nc:\n\td: 2\n", "indented by a tab"],
+])("names what is wrong with text %#", (text, cause) => {
+  expect(() => trees(text)).toThrow(cause);
+});
+
+it("joins lines that go on, over comments too", () => {
+  expect(linesOf(sourceOf("f", "\na\\\n# not this\n b # nor this\nc")).map(({ text, at }) => [text, at.line])).toEqual([
+    ["a b", 2],
+    ["c", 5],
+  ]);
+});
+
+it("takes nothing but the host from an address", () => {
+  expect(["https://me:p@ss/w@DB1:2379/x", "[::1]:80", "a:2888:3888"].map(hostOf)).toEqual(["db1", "::1", "a"]);
+});
+
+it("takes brackets that are not indented, as Docker and kubectl do", () => {
+  expect(leavesOf(trees('a:\n  command: [\n  "x]",\n"y"\n]\n  b: 1\n')[0])).toEqual(["x]", "y", "1"]);
+});

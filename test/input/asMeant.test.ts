@@ -1,0 +1,236 @@
+import { readdirSync, readFileSync } from "node:fs";
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { formatProblem } from "../../src/input/diagnostics/problem.js";
+import { readYaml } from "../../src/input/yaml/yamlText.js";
+import { readScenario } from "../../src/scenario/readScenario.js";
+import { architectures, catalogue, problems, scenario } from "../scenario/catalogue.js";
+
+/** Without the functions of its laws, which are never the same twice. */
+const plain = (read: unknown): unknown =>
+  JSON.parse(JSON.stringify(read, (_, value) => (value === Number.POSITIVE_INFINITY ? "unlimited" : value)));
+
+const n1 = "architecture: n+1\nnodes: 3\n";
+
+describe("what is written otherwise and means the same", () => {
+  test.each([
+    ["keys in other letters", "Architecture: n+1\nNODES: 3", n1],
+    [
+      "keys with dashes and underscores",
+      `${n1}repair-contract: four-hour\nmanual_recovery: 2h`,
+      `${n1}repairContract: four-hour\nmanualRecovery: 2h`,
+    ],
+    ["designs by other names", "architecture: Master-Slave\nnodes: 2", "architecture: active-passive\nnodes: 2"],
+    ["n + 1", "architecture: N + 1\nnodes: 3", n1],
+    ["n+2", "architecture: n+2\nnodes: 6", "architecture: n+m\nnodes: 6\nservice: {spares: 2}"],
+    [
+      "words",
+      `${n1}state: Stateless\nstandby: Hot Standby\nrepairContract: NBD`,
+      `${n1}state: stateless\nstandby: hot\nrepairContract: next-business-day`,
+    ],
+    [
+      "numbers and flags as text",
+      'architecture: n+1\nnodes: "3"\nsurvivorsFailWhileDown: no',
+      `${n1}survivorsFailWhileDown: false`,
+    ],
+    [
+      "MTBF and MTTR",
+      `${n1}node: {failures: {os: {MTBF: 1y, MTTR: 5min}}}`,
+      `${n1}node: {failures: {os: {life: 1y, repair: 5min}}}`,
+    ],
+    [
+      "a failure mode in capitals",
+      `${n1}node: {failures: {OS: {life: 1y}}}`,
+      `${n1}node: {failures: {os: {life: 1y}}}`,
+    ],
+    ["an empty failure mode", `${n1}node:\n  failures:\n    hardware:\n`, `${n1}node: {failures: {hardware: {}}}`],
+    ["an empty key that says nothing", `${n1}downtimeCost:\nobjectives:\ntitle:\n`, n1],
+    ["one thing where a list is wanted", `${n1}maintenance: patching`, `${n1}maintenance: [{kind: patching}]`],
+    [
+      "software by its name alone",
+      "architecture: active-passive\nplatform: Patroni",
+      "architecture: active-passive\nplatform: {name: patroni}",
+    ],
+    [
+      "blocks taken in from another",
+      `${n1}nodeClasses: [&a {name: a, count: 1, failures: {os: {}}}, {<<: *a, name: b, count: 2}]`,
+      `${n1}nodeClasses: [{name: a, count: 1, failures: {os: {}}}, {name: b, count: 2, failures: {os: {}}}]`,
+    ],
+    [
+      "a template",
+      `x-os: &os {os: {life: 1y}}\n${n1}node: {failures: {<<: *os}}`,
+      `${n1}node: {failures: {os: {life: 1y}}}`,
+    ],
+    ["wide letters and a full stop", `${n1}standby: ｈｏｔ.`, `${n1}standby: hot`],
+    ["a Markdown fence", `Here it is:\n\n\`\`\`yaml\n${n1}\`\`\`\nAs told: it works.\n`, n1],
+    ["comments in JSON", '{\n  // three\n  "architecture": "n+1", /* of them */ "nodes": 3,\n}', n1],
+    ["the quotes of a word processor", "architecture: “n+1”\nnodes: 3", n1],
+    ["braces without a blank", "{architecture: n+1, nodes:3}", n1],
+    ["groups with blanks", "architecture: training\nnodes: 16 000", "architecture: training\nnodes: 16000"],
+    ["commas of JSON at the ends of lines", "architecture: n+1,\nnodes: 3,\n", n1],
+  ])("%s", (_, written, clean) => expect(plain(scenario(written))).toEqual(plain(scenario(clean))));
+
+  test("a failure mode of one's own stays one, whatever it is short for", () => {
+    const { spec } = scenario(`${n1}node: {failures: {app: {life: 1y, repair: 3s, crew: no}}}`);
+    expect(spec.classes[0]?.modes.map(({ name }) => name)).toEqual(["app"]);
+  });
+
+  test("a title keeps its digits", () => expect(scenario(`title: 2.10\n${n1}`).title).toBe("2.10"));
+
+  test("a thousand in braces is one sum", () => {
+    expect(readYaml("{flat: $5,500/h, after: {1d: $1,000,000/h}}", "x").data).toEqual({
+      flat: "$5,500/h",
+      after: { "1d": "$1,000,000/h" },
+    });
+  });
+});
+
+describe("what means two things, or nothing that is known, is refused where it stands", () => {
+  test.each([
+    [
+      "one key twice in two writings",
+      "Nodes: 3\nnodes: 4\narchitecture: n+1",
+      'x.yaml:2:1 nodes: says the same as "Nodes"; keep one of them',
+    ],
+    ["life beside MTBF", `${n1}node: {failures: {os: {life: 1y, MTBF: 2y}}}`, 'MTBF: says the same as "life"'],
+    ["one or a thousand", "architecture: n+1\nnodes: 1,000", 'x.yaml:2:8 nodes: "1,000": 1, or 1000?'],
+    ["twelve or twelve thousand", "architecture: n+1\nnodes: 12,000", 'x.yaml:2:8 nodes: "12,000": 12, or 12000?'],
+    ["more than there can be, in groups", "architecture: n+1\nnodes: 1,000,000", "at most 20000, not 1000000"],
+    ["a block that may be wanted or not", `${n1}backup:\n`, "x.yaml:3:1 backup: is empty: {} after it asks for one"],
+    ["a slip in a failure mode", `${n1}node: {failures: {aplication: {}}}`, 'have presets; try "application"'],
+    ["a place in other letters", `${n1}Objectives: {RTO: soon}`, "x.yaml:3:19 Objectives.RTO:"],
+    [
+      "a colon in a title",
+      `title: Shop: is a pair enough?\n${n1}`,
+      'x.yaml:1:12: a colon with a blank after it begins a value; text that holds one stands in quotes; try "title: "Shop: is a pair enough?""',
+    ],
+    [
+      "no blank after a colon",
+      "architecture: n+1\nnodes:3\n",
+      'x.yaml:2:6: a blank is missing after the colon; try "nodes: 3"',
+    ],
+    ["no blank, further in", `${n1}service:\n  need:2\n`, 'service: "need:2": a blank is missing after the colon'],
+    [
+      "a comma between typographic quotes",
+      "{title: “a, b”, architecture: n+1, nodes: 3}",
+      "these quotes are those of a word processor",
+    ],
+  ])("%s", (_, text, said) => expect(problems(text).join("\n")).toContain(said));
+
+  test("a name that is new, or has a number after a known one, is a mode of its own", () => {
+    expect(
+      problems(
+        `${n1}node: {failures: {fan: {life: 5y}, hardware 2: {life: 5y}, wornHardware: {life: 5y}, disks: {life: 5y, repair: 1h}}}`,
+      ),
+    ).toEqual([]);
+  });
+});
+
+test("names may be any line of text", () => {
+  for (const name of [
+    "Zürich",
+    "Sign-in (Okta)",
+    "web/api",
+    "2FA",
+    "constructor",
+    "מרכז",
+    "🙂, “a”: <b>",
+    "x".repeat(200),
+  ]) {
+    const { spec } = scenario(
+      `${n1}sites: [{name: ${JSON.stringify(name)}, nodes: 3}]\nnode: {failures: {${JSON.stringify(name)}: {life: 1y, repair: 1h}}}`,
+    );
+    expect([spec.sites?.[0]?.name, spec.classes[0]?.modes[0]?.name]).toEqual([name, name]);
+  }
+  const said = problems(`${n1}sites: [{name: "a\\e[2J", nodes: 3}]`);
+  expect(said).toEqual([expect.stringContaining("a name is one line of text, of up to 200 letters")]);
+});
+
+/** Scenarios of all sorts, as plain data. */
+const folder = `${import.meta.dirname}/../../scenarios`;
+const documents = ["", "/drills", "/decisions", "/stack"].flatMap((inner) =>
+  readdirSync(folder + inner)
+    .filter((name) => name.endsWith(".yaml"))
+    .map((name) => readYaml(readFileSync(`${folder}${inner}/${name}`, "utf8"), name).data),
+);
+
+/** Blocks whose keys are names of the writer's own, or quantities. */
+const FREE = new Set(["failures", "services", "zones", "in", "after", "below", "prices", "faults"]);
+/** Text that is read letter by letter. */
+const PROSE = new Set([
+  "title",
+  "description",
+  "name",
+  "source",
+  "seed",
+  "figure",
+  "equals",
+  "dependsOn",
+  "usersSee",
+  "$schema",
+]);
+
+/** The same document in another spelling; `next` draws a whole number below its argument. */
+function respelt(data: unknown, next: (below: number) => number, key = ""): unknown {
+  if (Array.isArray(data)) return data.map((one) => respelt(one, next, key));
+  if (typeof data === "object" && data !== null) {
+    const own = FREE.has(key);
+    return Object.fromEntries(
+      Object.entries(data).map(([inner, value]) => [
+        own ? inner : keyRespelt(inner, next(5)),
+        respelt(value, next, inner),
+      ]),
+    );
+  }
+  if (PROSE.has(key)) return data;
+  if (typeof data === "boolean") return [data, String(data), data ? "yes" : "No", data ? "ON" : "off"][next(4)];
+  if (typeof data === "number") return next(2) === 0 ? String(data) : data;
+  // Words of letters alone are known ones, or names of places, which have to be as they are there.
+  return KNOWN.has(String(data))
+    ? [data, String(data).toUpperCase(), String(data).replaceAll("-", " ")][next(3)]
+    : data;
+}
+
+const KNOWN = new Set([
+  "n+1",
+  "n+m",
+  "active-passive",
+  "active-active",
+  "single",
+  "quorum",
+  "multi-site",
+  "stateless",
+  "hot",
+  "cold",
+  "warm",
+  "four-hour",
+  "next-business-day",
+  "own-hardware",
+  "cloud",
+  "in-place",
+  "failover",
+  "immediate",
+  "majority",
+  "patroni",
+  "etcd",
+  "async",
+  "semi-sync",
+]);
+
+const inWords = (key: string, between: string) => key.replace(/[A-Z]/g, (letter) => between + letter.toLowerCase());
+const keyRespelt = (key: string, way: number): string =>
+  [key, key.toUpperCase(), inWords(key, "_"), inWords(key, "-"), inWords(key, " ")][way]!;
+
+test("a document respelt at random is read as the clean one", { tags: "deep" }, () => {
+  const read = (data: unknown) => {
+    const found = readScenario(JSON.stringify(data), "x.yaml", catalogue, {}, architectures);
+    return "problems" in found ? found.problems.map(formatProblem) : found.scenario;
+  };
+  fc.assert(
+    fc.property(fc.constantFrom(...documents), fc.infiniteStream(fc.nat(59)), (document, draws) => {
+      const next = (below: number) => draws.next().value % below;
+      expect(plain(read(respelt(document, next)))).toEqual(plain(read(document)));
+    }),
+    { numRuns: 150, seed: 24 },
+  );
+});

@@ -1,0 +1,59 @@
+import { describe, expect, test } from "vitest";
+import { parseData, parseDataRate } from "../../src/input/units/data.js";
+import { parseDuration, YEAR } from "../../src/input/units/duration.js";
+import { parseMoney, parseMoneyRate } from "../../src/input/units/money.js";
+import type { Parsed } from "../../src/input/units/quantity.js";
+import { parseRate } from "../../src/input/units/rate.js";
+import { parseShare } from "../../src/input/units/share.js";
+import { parseWorkRate } from "../../src/input/units/work.js";
+
+const HOUR = 3600;
+const DAY = 24 * HOUR;
+const euros = (amount: number) => ({ amount, currency: "EUR" });
+
+describe("written as people of a trade or a country do, with one meaning", () => {
+  const rows: readonly [read: (text: string) => Parsed<unknown>, text: string, value: unknown][] = [
+    [parseDuration, "1.2 million hours", 1.2e6 * HOUR],
+    [parseDuration, "300k hours", 3e5 * HOUR],
+    [parseDuration, "P1DT12H", 1.5 * DAY],
+    [parseDuration, "PT1H30M", 1.5 * HOUR],
+    [parseDuration, "3 Tage", 3 * DAY],
+    [parseDuration, "5 ans", 5 * YEAR],
+    [parseDuration, "2 jours", 2 * DAY],
+    [parseDuration, "2 horas", 2 * HOUR],
+    [parseDuration, "nightly", DAY],
+    [parseRate, "500 FIT", 500e-9 / HOUR],
+    [parseRate, "1 per 5 years", 1 / (5 * YEAR)],
+    [parseRate, "every 5 years", 1 / (5 * YEAR)],
+    [parseRate, "twice a year", 2 / YEAR],
+    [parseRate, "2 failures/year", 2 / YEAR],
+    [parseWorkRate, "40 lakh/day", 4e6 / DAY],
+    [parseWorkRate, "2 Mio. pro Tag", 2e6 / DAY],
+    [parseWorkRate, "4 Tsd/s", 4000],
+    [parseMoney, "5.000,- €", euros(5000)],
+    [parseMoney, "2 Mio. €", euros(2e6)],
+    [parseMoneyRate, "€900/Monat", { perSecond: 900 / (YEAR / 12), currency: "EUR" }],
+    [parseData, "500 Go", 5e11],
+    [parseDataRate, "10GbE", 1.25e9],
+    [parseShare, "five 9s", 0.99999],
+  ];
+  test.each(rows)("%o reads %j", (read, text, value) => {
+    const got = read(text);
+    if (typeof value === "number") expect("value" in got && Number(got.value) / value).toBeCloseTo(1, 12);
+    else expect(got).toEqual({ value });
+  });
+});
+
+test("hours with a point before three digits that end in zero are thousands to half of Europe", () => {
+  expect(parseDuration("87.600 h")).toMatchObject({ message: '"87.600 h" can mean 87.6h or 87600h: write which' });
+  expect(parseDuration("87.65h")).toEqual({ value: 87.65 * HOUR });
+});
+
+test("a month is a twelfth of a year, however it is called", () => {
+  for (const text of ["monthly", "1 Monat", "1 mois"]) expect(parseDuration(text)).toEqual({ value: 730.5 * 3600 });
+});
+
+test("a bound in the wrong direction is refused, and its value is suggested", () => {
+  expect(parseDuration(">60s")).toMatchObject({ suggestion: "60s" });
+  expect(parseShare("<= 99.9%")).toMatchObject({ suggestion: "99.9%" });
+});

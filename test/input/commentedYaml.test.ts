@@ -1,0 +1,37 @@
+import fc from "fast-check";
+import { expect, it } from "vitest";
+import { commentedYaml } from "../../src/input/yaml/commentedYaml.js";
+import { readYaml } from "../../src/input/yaml/yamlText.js";
+
+/** Texts as people, editors and web pages make them, with all that YAML and terminals take for something else. */
+const odd = fc
+  .array(
+    fc.constantFrom(
+      ..."\n,\r,\r\n,\u0085,\u2028,\u2029,\t,\u001b[2J,\u0000,\u007f,\u202e,\ufeff,#, #,: ,- ,---,...,%YAML,[,{,',\",|,>,!,&a,*a,Zürich,shop,🛒".split(
+        ",",
+      ),
+      ",",
+      " ",
+      "a word that is longer than a line, ".repeat(9),
+    ),
+    { maxLength: 9 },
+  )
+  .map((parts) => parts.join(""));
+
+it("whatever a title, a value or a comment holds, what is written is read back", () => {
+  fc.assert(
+    fc.property(odd, odd, odd, (title, value, comment) => {
+      const fields = [
+        { path: ["title"], value, comment },
+        { path: ["sites", 0, "name"], value: title, comment },
+        { path: ["nodes"], value: 3, comment: undefined },
+      ];
+      const text = commentedYaml(fields, [`Asked: ${title}`, ""]);
+      expect(readYaml(text, "s.yaml")).toMatchObject({
+        data: { title: value, sites: [{ name: title }], nodes: 3 },
+      });
+      expect(text).toMatch(/^# Asked:/);
+    }),
+    { seed: 24, numRuns: 300 },
+  );
+});

@@ -1,0 +1,51 @@
+import fc from "fast-check";
+import { expect, it } from "vitest";
+import { readYaml } from "../../src/input/yaml/yamlText.js";
+
+const words = fc.oneof(
+  fc.string({ maxLength: 6 }),
+  fc.constantFrom(
+    "<<",
+    "__proto__",
+    " nodes",
+    "nodes ",
+    "$5,000/h",
+    "1.000",
+    "{a:1}",
+    "“x”",
+    "€5",
+    "# no",
+    "//",
+    "/*",
+    "*a",
+    "\u00a0a",
+    "",
+  ),
+);
+const { value } = fc.letrec((tie) => ({
+  value: fc.oneof(
+    { maxDepth: 3 },
+    words,
+    fc.double({ noNaN: true, noDefaultInfinity: true }),
+    fc.constantFrom(true, false, null, 1, 0),
+    fc.array(tie("value"), { maxLength: 3 }),
+    fc.dictionary(words, tie("value"), { maxKeys: 3 }),
+  ),
+}));
+
+it("JSON as programs write it is read as the parser of YAML reads it", () => {
+  fc.assert(
+    fc.property(fc.dictionary(words, value, { minKeys: 1, maxKeys: 4 }), (block) => {
+      const text = JSON.stringify(block);
+      // No program writes the end of the line.
+      const [quick, parsed] = [text, `${text}\n`].map((one) => readYaml(one, "file"));
+      const finding = { path: Object.keys(block).slice(0, 1), message: "is wrong" };
+      expect([quick.data, quick.problems, quick.locate(finding)]).toEqual([
+        parsed.data,
+        parsed.problems,
+        parsed.locate(finding),
+      ]);
+    }),
+    { seed: 30, numRuns: 2000 },
+  );
+});

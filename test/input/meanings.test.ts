@@ -1,0 +1,155 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { parseData, parseDataRate } from "../../src/input/units/data.js";
+import { parseDistance } from "../../src/input/units/distance.js";
+import { parseDuration } from "../../src/input/units/duration.js";
+import { parseGrowth } from "../../src/input/units/growth.js";
+import { parseMoney, parseMoneyRate } from "../../src/input/units/money.js";
+import type { Parsed } from "../../src/input/units/quantity.js";
+import { parseRate } from "../../src/input/units/rate.js";
+import { parseShare } from "../../src/input/units/share.js";
+import { parseWorkRate } from "../../src/input/units/work.js";
+
+const DAY = 86_400;
+const YEAR = 365.25 * DAY;
+const TIMES = { ms: 1e-3, s: 1, Secs: 1, seconds: 1, min: 60, MINS: 60, minutes: 60, h: 3600, hrs: 3600, Hours: 3600 };
+const LONG_TIMES = { D: DAY, days: DAY, weeks: 7 * DAY, y: YEAR, yr: YEAR, Years: YEAR };
+const PERIODS = {
+  s: 1,
+  sec: 1,
+  min: 60,
+  minute: 60,
+  h: 3600,
+  Hour: 3600,
+  day: DAY,
+  d: DAY,
+  year: YEAR,
+  month: YEAR / 12,
+};
+const DATA = { GB: 1e9, gb: 1e9, tb: 1e12, TiB: 2 ** 40, kB: 1e3, KB: 1e3, megabytes: 1e6 };
+
+/** A kind of quantity: how it is written with a number # and a unit @, and what the number 1 then is. */
+interface Written {
+  readonly read: (text: string) => Parsed<unknown>;
+  readonly forms: readonly string[];
+  readonly units: Readonly<Record<string, number>>;
+}
+
+const inverse = (units: Record<string, number>) =>
+  Object.fromEntries(Object.entries(units).map(([word, seconds]) => [word, 1 / seconds]));
+const times = (units: Record<string, number>, by: number) =>
+  Object.fromEntries(Object.entries(units).map(([word, worth]) => [word, worth * by]));
+
+const KINDS: readonly Written[] = [
+  { read: parseDuration, forms: ["#@", "# @", " # @.", "~#@"], units: { ...TIMES, ...LONG_TIMES } },
+  { read: parseRate, forms: ["#/@", "# per @", "# a @", "# / @"], units: inverse(PERIODS) },
+  { read: parseRate, forms: ["#%/@", "# % per @"], units: times(inverse(PERIODS), 0.01) },
+  { read: parseWorkRate, forms: ["#/@", "# req/@", "# requests per @", "# orders a @"], units: inverse(PERIODS) },
+  { read: parseWorkRate, forms: ["#k/@", "# K/@", "# thousand/@", "#kreq/@"], units: times(inverse(PERIODS), 1e3) },
+  { read: parseWorkRate, forms: ["#m/@", "#M/@", "# million/@", "# mln a @"], units: times(inverse(PERIODS), 1e6) },
+  { read: parseMoneyRate, forms: ["$#/@", "$ # per @", "# $/@", "# USD a @", "usd #/@"], units: inverse(PERIODS) },
+  { read: parseMoneyRate, forms: ["€#k/@", "# k€ per @", "€ #K/@"], units: times(inverse(PERIODS), 1e3) },
+  { read: parseMoney, forms: ["#@", "# @", "@#"], units: { $: 1, EUR: 1, usd: 1, "€": 1 } },
+  { read: parseData, forms: ["#@", "# @"], units: DATA },
+  {
+    read: parseDataRate,
+    forms: ["#@/s", "# @ per second"],
+    units: { MB: 1e6, GiB: 2 ** 30, Gb: 1.25e8, Mbit: 1.25e5 },
+  },
+  { read: parseDistance, forms: ["#@", "# @"], units: { km: 1e3, KM: 1e3, miles: 1609.344, m: 1 } },
+  { read: parseShare, forms: ["#@", "# @"], units: { "%": 0.01, percent: 0.01 } },
+  { read: parseGrowth, forms: ["#@", "# @ a year", "#@/y"], units: { "%": 0.01 } },
+];
+
+/** Every number that digits with marks can be: the last mark may be the decimal point, all others divide thousands and are alike. */
+function numbersIn(text: string): number[] {
+  const grouped = (whole: string) => {
+    const groups = whole.split(/\D/);
+    const isAlike = new Set(whole.replace(/\d/g, "")).size <= 1;
+    const isWell = groups.length === 1 || (groups[0]!.length <= 3 && !groups[0]!.startsWith("0"));
+    return isAlike && isWell && groups.slice(1).every(({ length }) => length === 3) ? [groups.join("")] : [];
+  };
+  const at = Math.max(text.lastIndexOf("."), text.lastIndexOf(","));
+  const [whole, mark] = [text.slice(0, at), text[at]];
+  const decimals =
+    at < 0 || whole.includes(mark!) ? [] : grouped(whole).map((digits) => `${digits}.${text.slice(at + 1)}`);
+  return [...grouped(text), ...decimals].map(Number);
+}
+
+const figureOf = (read: Parsed<unknown>): number | undefined => {
+  const value = "value" in read ? read.value : undefined;
+  return typeof value === "object" && value !== null ? Number(Object.values(value)[0]) : (value as number | undefined);
+};
+const isOneOf = (value: number | undefined, meanings: readonly number[]) =>
+  value !== undefined && meanings.some((one) => Math.abs(value - one) <= 1e-12 * one);
+
+const THOUSANDS = ["", ",", ".", " ", "'", "_", "\u00a0", "\u202f"];
+
+/** Digits as somebody writes them, such as 1.234,5 or 1 234.50. */
+const digits = fc
+  .tuple(
+    fc.oneof(fc.integer({ min: 0, max: 99 }), fc.integer({ min: 100, max: 9_999_999 })),
+    fc.constantFrom("", "", "5", "25", "50", "125", "000", "0625"),
+    fc.constantFrom(...THOUSANDS),
+    fc.constantFrom(".", ","),
+  )
+  .filter(([, fraction, thousands, point]) => fraction === "" || thousands !== point)
+  .map(([whole, fraction, thousands, point]) => {
+    const grouped = String(whole).replace(/\B(?=(\d{3})+$)/g, thousands);
+    return fraction === "" ? grouped : `${grouped}${point}${fraction}`;
+  });
+
+const typed = fc
+  .tuple(digits, fc.constantFrom(...KINDS), fc.nat(), fc.nat())
+  .map(([number, { read, forms, units }, form, unit]) => {
+    const [word, worth] = Object.entries(units)[unit % Object.keys(units).length]!;
+    const text = forms[form % forms.length]!.replace("@", () => word).replace("#", () => number);
+    return { text, read, meanings: numbersIn(number.replace(/[\u00a0\u202f]/g, " ")).map((one) => one * worth) };
+  });
+
+const SEEDED = { seed: 20_260_101, numRuns: 4000 };
+
+test("what is taken is what the text says, and where it says two things both are named as they are read", () => {
+  let taken = 0;
+  fc.assert(
+    fc.property(typed, ({ text, read, meanings }) => {
+      const found = read(text);
+      if ("value" in found) {
+        taken++;
+        expect(isOneOf(figureOf(found), meanings), `${text} → ${JSON.stringify(found)}`).toBe(true);
+        return;
+      }
+      const named = / can mean (.*): write which/.exec(found.message)?.[1]?.split(" or ") ?? [];
+      for (const one of named) expect(isOneOf(figureOf(read(one)), meanings), `${text}: ${one}`).toBe(true);
+      // Shares and growth have an end, and so are refused.
+      const isTooMuch = read === parseShare || read === parseGrowth;
+      expect(named.length > 1 || isTooMuch, `${text}: ${found.message}`).toBe(true);
+    }),
+    SEEDED,
+  );
+  expect(taken).toBeGreaterThan(SEEDED.numRuns / 2);
+});
+
+/** A letter that is left out, typed twice, or changes places with the next. */
+const slip = (text: string, at: number, kind: number): string => {
+  const places = [...text.matchAll(/(?<=[a-z])[a-z](?=[a-z])/gi)].map(({ index }) => index);
+  const i = places[at % places.length];
+  if (i === undefined) return text;
+  const [before, letter, next, after] = [text.slice(0, i), text[i]!, text[i + 1]!, text.slice(i + 2)];
+  return before + [next, letter + letter + next, next + letter][kind % 3] + after;
+};
+
+test("what is suggested is read, and is what was meant", () => {
+  let suggested = 0;
+  fc.assert(
+    fc.property(typed, fc.nat(), fc.nat(), ({ text, read, meanings }, at, kind) => {
+      const misspelt = read(slip(text, at, kind));
+      if ("value" in misspelt || misspelt.suggestion === undefined) return;
+      suggested++;
+      const { suggestion } = misspelt;
+      expect(isOneOf(figureOf(read(suggestion)), meanings), `${slip(text, at, kind)} → ${suggestion}`).toBe(true);
+    }),
+    SEEDED,
+  );
+  expect(suggested).toBeGreaterThan(100);
+});

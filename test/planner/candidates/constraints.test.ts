@@ -1,0 +1,182 @@
+import { describe, expect, test } from "vitest";
+import { formatProblem } from "../../../src/input/diagnostics/problem.js";
+import { exactFigures } from "../../../src/metrics/exact.js";
+import { candidatesFor, type Unfit } from "../../../src/planner/candidates/candidates.js";
+import { plan } from "../../../src/planner/plan.js";
+import type { CandidateName } from "../../../src/planner/planResult.js";
+import { readQuestion } from "../../../src/planner/question.js";
+import { designOf } from "../../../src/study/answer.js";
+import { hasim } from "../../cli/hasim.js";
+import { catalogue, scenario } from "../../scenario/catalogue.js";
+import { planOf } from "../ask.js";
+
+const CONTRACT = "repairContracts: [four-hour]";
+/** Needs for a service that keeps data, whose region may be lost. */
+const needs = (sites: string, constraints = "", objectives = "rto: {region: 4h}, rpo: {region: 0s}") =>
+  `needs: {services: [{kind: stateful}], objectives: {${objectives}}, sites: {${sites}}, constraints: {${CONTRACT}, maxNodes: 2${constraints}}}`;
+
+/** What a plan has to choose from. */
+function choice(text: string) {
+  const asked = readQuestion({ text, fileName: "x.yaml", catalogue, overrides: { environment: "none" } });
+  if ("problems" in asked) throw new Error(asked.problems.map(formatProblem).join("\n"));
+  return candidatesFor(asked);
+}
+interface Choice {
+  readonly candidates: readonly CandidateName[];
+  readonly unfit: readonly Unfit[];
+}
+
+const settingsOf = ({ candidates }: Choice, design: string) =>
+  candidates.filter(({ architecture }) => architecture === design).map(({ settings }) => settings);
+const whyNot = ({ unfit }: Choice, design: string) =>
+  unfit.filter(({ architecture }) => architecture === design).map(({ why }) => why);
+
+describe("sites that a plan may use", () => {
+  test("where there is one, nothing stands in two, and what would need them is named with the reason", () => {
+    const one = choice(needs("max: 1"));
+    expect(settingsOf(one, "active-passive")).toEqual(["in 1 region"]);
+    expect(whyNot(one, "active-passive")).toEqual(["in more than one site: one is all there may be"]);
+    expect(whyNot(one, "hot-standby")).toEqual(["it takes two sites: one is all there may be"]);
+    expect(settingsOf(choice(needs("max: 2")), "active-passive")).toContain("in 2 regions, synchronous copy");
+  });
+
+  test("a second site is offered where that alone would do", { tags: "deep" }, () => {
+    const { obstacle } = planOf(needs("max: 1", "", "rto: {region: 1h}, compliance: {years: 99%}"));
+    const lifted = obstacle?.relaxations.find(({ objective }) => objective === "sites.max");
+    expect(lifted).toMatchObject({ value: 2, to: expect.stringContaining("in-2-regions") });
+    expect(lifted?.text).toMatch(/^a second site, with active-passive of 2 nodes/);
+  });
+
+  test("sites are considered where their distance or their number is said, whatever is asked of their loss", () => {
+    const none = choice(needs("third: true", "", "rto: 48h"));
+    expect(settingsOf(none, "active-passive")).toEqual([null]);
+    const two = choice(needs("distances: [400km]", "", "rto: 48h"));
+    expect(settingsOf(two, "active-passive")).toContain("in 2 sites, synchronous copy");
+  });
+
+  test("a write waits for the nearest copy there and back: 5 µs a kilometre of fibre, 1.4 times the way", {
+    tags: "deep",
+  }, () => {
+    const asked = needs(
+      "distances: [900km, 400km], writeWithin: 3ms",
+      "",
+      "rto: {region: 1h}, rpo: {region: 0s}, compliance: {years: 99%}",
+    );
+    const { obstacle, candidates } = planOf(asked);
+    const latency = obstacle?.relaxations.find(({ objective }) => objective === "latency");
+    expect(latency?.value).toBeCloseTo(2 * 1.4 * 5e-6 * 400, 12);
+    expect(latency?.distance).toBeCloseTo(3e-3 / (2 * 1.4 * 5e-9), 3);
+    for (const design of ["active-passive", "quorum"]) {
+      const far = candidates.find(
+        ({ id }) => id.startsWith(`${design}/2/four-hour/in-2-regions`) && !id.includes("lags"),
+      );
+      expect(far?.why).toContain("each write waits 5.6 ms for the copy and back, 3 ms is allowed");
+    }
+  });
+
+  test("of listed sites that are alike the nearest is taken, wherever it stands in the list", { tags: "deep" }, () => {
+    const sites = "sites: [{name: Berlin, nodes: 2}, {name: Ulm, nodes: 0}, {name: Bonn, nodes: 0}]\nnodes: 2\n";
+    const asked = planOf(
+      `${sites}${needs("distances: [600km, 500km], writeWithin: 8ms", "", "rto: 10min, rpo: 0s, availability: 99.99%")}`,
+    );
+    expect(asked.recommendation?.candidate.settings).toBe("in 2 sites, synchronous copy");
+    expect(asked.recommendation?.scenario).toMatchObject({
+      sites: [{ name: "Berlin" }, { name: "Bonn" }],
+      replication: { distance: "500km", writeWithin: "8ms" },
+    });
+  });
+
+  test("with no third place only who needs no vote stands in two sites", () => {
+    const text = needs("third: false");
+    expect(settingsOf(choice(text), "active-passive")).toEqual(["in 1 region"]);
+    expect(whyNot(choice(text), "active-passive")[0]).toContain("no third place for a vote");
+    expect(settingsOf(choice(text), "quorum")).toEqual(["in 1 region", "in 2 regions"]);
+  });
+
+  test("a vote at a third site decides between two, and is paid for", { tags: "deep" }, () => {
+    const text = needs("third: true", ", architectures: [hot-standby]", "rto: {region: 1h}, compliance: {years: 99%}");
+    const { candidates } = planOf(text);
+    const person = candidates.find(({ settings }) => settings === "in 2 regions, synchronous copy");
+    const vote = candidates.find(
+      ({ settings }) => settings === "in 2 regions, synchronous copy, a vote at a third site",
+    );
+    // A small rented machine: $0.02 an hour.
+    expect(vote!.infrastructure - person!.infrastructure).toBeCloseTo(180, 6);
+    // A person takes 45 min on average to declare it.
+    expect(person?.rto).toBe("missed");
+    expect(vote!.kept!.low).toBeGreaterThan(person!.kept!.high);
+  });
+
+  test("with no third place a pair over two racks gets no witness", () => {
+    const racks =
+      "network: {racks: [{name: left, nodes: 1}, {name: right, nodes: 1}]}\nnodes: 2\narchitecture: active-passive\n";
+    const of = (sites: string) =>
+      new Set(settingsOf(choice(`${racks}${needs(sites, "", "rto: 5min, rpo: 0s")}`), "active-passive"));
+    expect(of("third: true")).toEqual(new Set([null, "a witness", "fencing"]));
+    expect(of("third: false")).toEqual(new Set([null, "fencing"]));
+  });
+});
+
+describe("what else a person rules out", () => {
+  test("a person declares that a site is lost: nothing fails over between sites by itself", () => {
+    const asked = choice(needs("max: 2", ", automaticSiteFailover: false"));
+    expect(settingsOf(asked, "active-passive")).toEqual(["in 1 region"]);
+    expect(settingsOf(asked, "hot-standby")).toContain("in 2 regions, synchronous copy");
+    expect(whyNot(asked, "multi-site")[0]).toContain("a person is to declare");
+  });
+
+  test("without a cloud nothing launches servers when it needs them", () => {
+    const asked = choice(needs("max: 2", ", automaticSiteFailover: false, cloud: false"));
+    expect(whyNot(asked, "pilot-light")).toEqual(["it launches servers when it needs them, which takes a cloud"]);
+    expect(settingsOf(asked, "hot-standby")).not.toEqual([]);
+  });
+
+  test("a design runs on a platform that is for it, with its timeouts, as run --platform has them", {
+    tags: "deep",
+  }, () => {
+    const asked = planOf(needs("max: 1", ", platforms: [patroni, galera]", "rto: 48h"));
+    expect(whyNot(asked, "quorum")).toEqual(["it does not run on patroni or galera"]);
+    expect(settingsOf(asked, "active-active")).toEqual(["on galera"]);
+    expect(settingsOf(asked, "backup-and-restore")).toEqual([null]);
+    const pair = asked.candidates.find(({ architecture }) => architecture === "active-passive");
+    expect(pair?.settings).toBe("on patroni");
+    const fitted = designOf(
+      scenario("architecture: active-passive\nrepairContract: four-hour\nplatform: {name: patroni}"),
+    );
+    if ("complaints" in fitted) throw new Error("does not fit");
+    const { unavailability } = exactFigures(fitted.design.model, 0, { insight: false, onlyMeans: true });
+    expect(pair?.unavailability.mean).toBeCloseTo(unavailability.mean!, 12);
+  });
+});
+
+describe("constraints that contradict one another are problems with a place and a way out", () => {
+  const problems = (text: string) => {
+    const found = plan({ text, fileName: "x.yaml", catalogue });
+    return "problems" in found ? found.problems.map(formatProblem) : [];
+  };
+  test.each([
+    ["needs: {sites: {max: 1, third: true}}", /^x\.yaml:1:32 needs\.sites\.third: .*max: 1.*try "max: 2"/],
+    ["needs: {sites: {max: 1, distances: [400km]}}", /needs\.sites\.distances: .*try "max: 2"/],
+    ["needs: {sites: {max: 3, third: false}}", /needs\.sites\.third: .*up to 3 sites.*try "max: 2"/],
+    ["needs: {sites: {max: 3, distances: [400km]}}", /needs\.sites\.max: .*only the first and 1 more.*try "2"/],
+    ["needs: {sites: {distances: [4 parsec]}}", /needs\.sites\.distances\[0\]: "4 parsec" is not a distance/],
+    ["prices: cloud\nneeds: {constraints: {cloud: false}}", /^x\.yaml:1:9 prices: .*try "own-hardware"/],
+    ["needs: {constraints: {cloud: false, platforms: [patroni, rds]}}", /platforms\[1\]: "rds" takes a cloud/],
+    ["needs: {constraints: {cloud: false, repairContracts: [cloud-replace]}}", /repairContracts\[0\]: .*takes a cloud/],
+    [
+      "architecture: hot-standby\nrecovery: {declare: automatic, thirdSite: true}\nneeds: {constraints: {automaticSiteFailover: false}}",
+      /recovery\.declare: .*a person declares/,
+    ],
+    [
+      "architecture: active-passive\nreplication: {mode: sync, distance: 9km}\nneeds: {sites: {distances: [8km]}}",
+      /needs\.sites\.distances: .*keep one/,
+    ],
+  ])("%s", (text, sentence) => {
+    expect(problems(text)).toEqual([expect.stringMatching(sentence)]);
+  });
+
+  test("and are told under their flags", async () => {
+    const { stderr, code } = await hasim(["plan", "--max-sites", "1", "--third-site", "true"]);
+    expect([code, stderr]).toEqual([2, expect.stringMatching(/^--third-site /)]);
+  });
+});

@@ -1,0 +1,170 @@
+import { describe, expect, it } from "vitest";
+import { plan } from "../../../src/index.js";
+import { candidatesFor } from "../../../src/planner/candidates/candidates.js";
+import { capacity } from "../../../src/planner/capacity/capacity.js";
+import { tooFewRepaired } from "../../../src/planner/capacity/kOfN.js";
+import { readQuestion } from "../../../src/planner/question.js";
+import { catalogue } from "../../scenario/catalogue.js";
+import { expectRunToAgree, findAdvice } from "../advice.js";
+
+const HOURS = 8766;
+const INSTANT = "state: stateless\ndetection: immediate\ntakeover: immediate\ncoverage: 100%\n";
+
+/** The probabilities that 0, 1, 2… of `nodes` independent nodes are down. */
+function binomial(nodes: number, down: number): number[] {
+  const terms = [(1 - down) ** nodes];
+  for (let k = 1; k <= nodes; k++) terms.push((terms[k - 1]! * (nodes - k + 1) * down) / (k * (1 - down)));
+  return terms;
+}
+
+const moreThan = (spares: number, nodes: number, down: number): number =>
+  binomial(nodes, down).reduce((sum, p, k) => sum + (k > spares ? p : 0), 0);
+
+const firstThat = (holds: (spares: number) => boolean): number =>
+  Array.from({ length: 200 }).findIndex((_, i) => holds(i));
+
+function listCandidates(text: string) {
+  const asked = readQuestion({ text, fileName: "x.yaml", catalogue, overrides: { environment: "none" } });
+  if ("problems" in asked) throw new Error(JSON.stringify(asked.problems));
+  return candidatesFor(asked).candidates;
+}
+
+describe("spares for a training job", () => {
+  // 16 nodes, each in repair a fifth of the time. Checkpoints and restarts are free, so that the binomial distribution is exact.
+  const job = (price: string) => `${INSTANT.replace("state: stateless\n", "")}
+architecture: training
+nodes: 16
+node: {failures: {gpu: {life: 400d, repair: {exponential: 100d}, crew: false}}}
+checkpoints: {takes: 1s, restart: 1s}
+prices: {like: own-hardware, server: $300k}
+needs: {services: [{kind: training}], ${price} constraints: {repairContracts: [spare-on-shelf]}}`;
+  /** A server written off in five years, with its power, rack space and one hour of staff. */
+  const SPARE = 61_660;
+  const bestAt = (perYear: number): number => {
+    const totals = Array.from(
+      { length: 30 },
+      (_, spares) => spares * SPARE + perYear * moreThan(spares, 16 + spares, 0.2),
+    );
+    return totals.indexOf(Math.min(...totals));
+  };
+
+  it("are added while the next one pays, and a run prices lost work as the plan does", () => {
+    const advice = findAdvice(job("downtimeCost: $6000/h,"))!;
+    expect(advice.nodes - 16).toBe(bestAt(6000 * HOURS));
+    expect(advice.nodes - 16).toBeGreaterThan(10);
+    const { cost, figures } = expectRunToAgree(advice);
+    expect(cost.outage!.mean).toBeCloseTo((1 - figures.effectiveTime!.mean!) * 6000 * HOURS, 3);
+  });
+
+  it("are weighed against the price of the idle nodes if downtime has none", { tags: "deep" }, () => {
+    const { recommendation, assumptions, candidates } = plan(job(""));
+    const withoutSpares = candidates.find(({ nodes }) => nodes === 16)!.infrastructure;
+    expect(recommendation!.candidate.nodes - 16).toBe(bestAt(withoutSpares));
+    expect(recommendation!.scenario.downtimeCost).toBe(`${(withoutSpares / HOURS).toFixed(2)} USD/h`);
+    expect(assumptions.map(({ what }) => what)).toContain("downtimeCost");
+  });
+});
+
+describe("services that share spares", () => {
+  const pool = (objectives: string) => `${INSTANT}
+node: {failures: {machine: {life: 90d, repair: {exponential: 10d}, crew: false}}}
+needs: {services: [{count: 8}], objectives: ${objectives}, constraints: {architectures: [n+m], repairContracts: [four-hour]}}`;
+
+  it("get more than two if the availability takes them", () => {
+    const unserved = (spares: number) =>
+      binomial(8 + spares, 0.1).reduce((sum, p, k) => sum + (p * Math.max(0, k - spares)) / 8, 0);
+    const advice = findAdvice(pool("{availability: 99.97%}"))!;
+    expect(advice.nodes - 8).toBe(firstThat((spares) => unserved(spares) <= 0.0003));
+    expect(advice.nodes - 8).toBeGreaterThan(3);
+    expectRunToAgree(advice);
+  });
+
+  it("get more than two if the RTO takes them", () => {
+    // A failure finds no spare if as many of the other nodes are down as there are spares.
+    const needed = firstThat((spares) => moreThan(spares - 1, 7 + spares, 0.1) < 0.04);
+    expect(needed).toBe(4);
+    expect(findAdvice(pool("{rto: 1min, compliance: 96%}"))!.nodes - 8).toBe(needed);
+  });
+});
+
+describe("workloads are packed onto hosts", () => {
+  const hosts = (pods: string, services: string, availability: string) => `architecture: orchestrated
+nodes: 7
+node: {failures: {hardware: {}, os: {life: 5y}}}
+pods: ${pods}
+needs:
+  services: [${services}]
+  objectives: {availability: ${availability}}
+  constraints: {architectures: [orchestrated], repairContracts: [four-hour]}`;
+  const VMS = "{count: 120, perNode: 20, are: services}";
+
+  it("120 VMs at 20 a host take six hosts, and a seventh to fail over to", { tags: "deep" }, () => {
+    const advice = findAdvice(hosts(VMS, "{count: 120}", "99.99%"))!;
+    expect(advice.nodes).toBe(7);
+    expectRunToAgree(advice);
+  });
+
+  it("hosts are filled completely only where no further one is allowed", () => {
+    const text = hosts(VMS, "{count: 120}", "99.99%").replace("{architectures", "{maxNodes: 6, architectures");
+    expect(listCandidates(text).map(({ nodes }) => nodes)).toEqual([6]);
+  });
+
+  it.each([
+    ["counted by the needs alone", "{perNode: 20, are: services}", "{count: 120}", 7],
+    ["counted by the pods alone", VMS, "{name: vm}", 7],
+    ["with room kept free", "{count: 120, perNode: 20, are: services, reserve: 2}", "{count: 120}", 8],
+    ["that are replicas", "{count: 120, perNode: 20, need: 100}", "{kind: stateless}", 6],
+  ])("pods %s", (_, pods, services, fewest) => {
+    const sizes = listCandidates(hosts(pods, services, "99.99%")).map(({ nodes, copies }) => nodes * copies);
+    expect(Math.min(...sizes)).toBe(fewest);
+    expect(Math.max(...sizes)).toBeLessThan(12);
+  });
+});
+
+describe("no fixed number ends the search", () => {
+  const tier = (failures: string, nodes: number, more = "") => `${INSTANT}${more}
+node: {failures: {machine: ${failures}}}
+needs:
+  services: [{demand: ${nodes}/s, capacityPerNode: 1/s}]
+  objectives: {availability: 99.9%}
+  constraints: {architectures: [active-active], repairContracts: [four-hour]}`;
+  const OFTEN = "{life: 400d, repair: {exponential: 100d}, crew: false}";
+  const sparesFor = (need: number) => firstThat((spares) => moreThan(spares, need + spares, 0.2) <= 0.001);
+
+  it("more than fifty spares are considered", () => {
+    expect(sparesFor(200)).toBeGreaterThan(70);
+    expect(listCandidates(tier(OFTEN, 200)).map(({ nodes }) => nodes)).toContain(200 + sparesFor(200));
+  });
+
+  it("capacity tries more than twelve", { tags: "deep" }, () => {
+    const text = tier("{life: 1y, repair: {exponential: 1y}, crew: false}", 3).replace("99.9%", "99.7%");
+    const found = capacity({ text, fileName: "x.yaml", catalogue });
+    if ("problems" in found) throw new Error(JSON.stringify(found.problems));
+    expect(firstThat((spares) => moreThan(spares, 3 + spares, 0.5) <= 0.003)).toBe(13);
+    expect(found.steps[0]!.nodes).toBe(3 + 13);
+  });
+
+  it("it goes on where the first estimate misses a source of downtime", () => {
+    // The estimate counts failures of single nodes. Here shocks, which take each node by chance, keep a fifth of them down.
+    const shocks = "commonCause: {every: 4d, perNode: 1%, repair: {exponential: 100d}, crew: false}";
+    const text = tier("{life: 100000y, repair: {exponential: 1h}, crew: false}", 1, shocks);
+    expect(Math.max(...listCandidates(text).map(({ nodes }) => nodes))).toBe(3);
+    expect(findAdvice(text)!.nodes).toBe(1 + sparesFor(1));
+  });
+
+  it("a fourth and a fifth zone are considered where they save nodes", () => {
+    const zones = `sites: [${[..."abcde"].map((name) => `{name: ${name}, kind: zone}`).join(", ")}]`;
+    const spread = listCandidates(tier("{life: 10y}", 24, zones)).map(({ nodes, settings }) => `${nodes} ${settings}`);
+    expect(spread).toEqual(expect.arrayContaining(["36 in 3 zones", "32 in 4 zones", "30 in 5 zones"]));
+  });
+
+  it.each([
+    ["{count: 999999999}", "at most 1000000"],
+    ["{demand: 4000000000000/s, capacityPerNode: 1/s}", "at most 20000"],
+  ])("but %s is refused", (service, limit) => expect(() => plan(`needs: {services: [${service}]}`)).toThrow(limit));
+
+  it("the queueing model does not overflow where repairs pile up", () => {
+    // One crew keeps a Poisson number of nodes up, with a mean of 1/ratio.
+    expect(tooFewRepaired(5000, 1, 0.5, 1)).toBeCloseTo(Math.exp(-2), 12);
+  });
+});

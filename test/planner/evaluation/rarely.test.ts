@@ -1,0 +1,31 @@
+import { expect, test } from "vitest";
+import { exactFigures } from "../../../src/metrics/exact.js";
+import { candidatesFor } from "../../../src/planner/candidates/candidates.js";
+import { newGauge } from "../../../src/planner/evaluation/measure.js";
+import { readQuestion } from "../../../src/planner/question.js";
+import { catalogue } from "../../scenario/catalogue.js";
+
+/** Every law is without memory, so that the chain, too large for a plan, is the truth. */
+const POOL = `state: stateless
+node:
+  failures:
+    hardware: {life: {exponential: 600d}, detection: {exponential: 10s}, repair: {exponential: 12h}}
+    os: {life: {exponential: 2000d}, detection: {exponential: 10s}, repair: {exponential: 10min}}
+    application: {life: {exponential: 1000d}, detection: {exponential: 10s}, repair: {exponential: 30s}}
+takeover: {exponential: 30s}
+manualRecovery: {exponential: 1h}
+crews: 2
+needs: {services: [{demand: 4000/s, capacityPerNode: 1500/s}], constraints: {architectures: [active-active], maxNodes: 4}}`;
+
+test("outages too rare for a few thousand years are drawn more often, and their long ones are not missed", () => {
+  const asked = readQuestion({ text: POOL, fileName: "x.yaml", catalogue, overrides: { environment: "none" } });
+  if ("problems" in asked) throw new Error(asked.problems[0]?.message);
+  const four = candidatesFor(asked).candidates.find(({ nodes }) => nodes === 4)!;
+  const { method, unavailability } = newGauge().measure(four);
+  expect(method).toBe("accelerated");
+  const truth = exactFigures(four.design.model, 0, { maxStates: 20_000, insight: false }).perService.unavailability
+    .mean!;
+  expect(truth).toBeGreaterThan(unavailability.low);
+  expect(truth).toBeLessThan(unavailability.high);
+  expect(unavailability.high / unavailability.low).toBeLessThan(1.5);
+});

@@ -1,0 +1,142 @@
+// @module-tag deep
+import { expect, it } from "vitest";
+import { parse } from "yaml";
+import { candidatesFor } from "../../../src/planner/candidates/candidates.js";
+import { assumeEnvironment } from "../../../src/planner/environment/assumeEnvironment.js";
+import { judge, priceOf } from "../../../src/planner/evaluation/judge.js";
+import { newGauge } from "../../../src/planner/evaluation/measure.js";
+import { unheard, unheardIn } from "../../../src/planner/explanation/unheard.js";
+import { termsOf } from "../../../src/planner/plan.js";
+import { readQuestion } from "../../../src/planner/question.js";
+import { hasim } from "../../cli/hasim.js";
+import { catalogue } from "../../scenario/catalogue.js";
+
+const QUESTION = `
+environment: none
+node: {failures: {hardware: {life: {exponential: 10y}}}}
+repair: {exponential: 8h}
+needs:
+  downtimeCost: $100/min
+  data: {size: 1TB, restoreRate: 100MB/s}
+  constraints: {architectures: [backup-and-restore, active-passive], maxNodes: 2, settings: false}`;
+
+/** An extreme value for each key. */
+const EXTREME: Record<string, unknown> = parse(`
+architecture: quorum
+nodes: 9
+service: {need: 2}
+state: stateless
+node: {failures: {hardware: {life: 2y}}}
+nodeClasses: [{name: old, count: 1}]
+detection: 5h
+takeover: 5h
+stalls: {lasts: 1h, every: 30d}
+coverage: 10%
+manualRecovery: 9d
+takeoverFailed: waits for a person
+repair: 90d
+repairContract: four-hour
+repairContracts: {gold: {repair: 1h, price: $1/y}}
+crews: unlimited
+staffHours: 5000
+survivorsFailWhileDown: false
+standby: cold
+pods: {count: 6, perNode: 6}
+commonCause: {every: 5y}
+backup.provision: 9d
+backup.restore: 9d
+autoscaling: {launch: 9h}
+operator: {error: 50%}
+workingHours: {days: 1, hours: 1h}
+spareParts: {stock: 0, reorder: 90d}
+network: {}
+quorum: {policy: majority}
+fencing: {action: 5h}
+sites: [{name: house, life: 5y}]
+recovery: {declare: 3d}
+storage: {kind: ceph, units: 3, survives: 2}
+volume: {kind: san, attach: 5h}
+replication: {mode: async, lag: 5h}
+corruption: {every: 5y}
+disruptions: [{kind: release, every: 5y}]
+cascade: {power: 4}
+maintenance: [{kind: patching, every: 5y, takes: 9h}]
+checkpoints: {every: 10min, takes: 5min}
+stragglers: {every: 1y, speed: 10%}
+stream: {caughtUp: 1s}
+batch: {every: 1d, takes: 23h, deadline: 23.1h}
+requests: {takes: 10s}
+pattern: {growth: 90%}
+environment: server-room
+changes: {deploys: 9/day, failureRate: 50%}
+practices: [on-call]
+calibration: {outageRate: 100}
+slo: {target: 99.99999%}
+horizon: 90y
+objectives: {availability: 99.99999%}
+objectives.compliance: 99.999%
+objectives.rtoFrom: declaration
+objectives.rtoAt: server
+downtimeCost: $1M/min
+slaCredit: {fee: $40M/month, below: {99.99%: 100%}}
+prices: {like: own-hardware, server: $1M}
+platform: {name: patroni}
+drill: {platform: etcd, fault: kill}
+experiment: {faults: [{at: 1min, kind: kill, target: primary}]}
+stack: {services: {shop: {availability: 50%}}}
+needs.services: [{count: 2}]
+needs.objectives: {rto: 1s}
+needs.downtimeCost: $1M/min
+needs.slaCredit: {fee: $40M/month, below: {99.99%: 100%}}
+needs.dataLossCost: $1M/min
+needs.budget: $1/y
+needs.prices: [{like: own-hardware, server: $1M}]
+needs.horizon: 90y
+needs.data.size: 900TB
+needs.data.restoreRate: 1MB/s
+needs.data.writeRate: 9GB/s
+needs.backup: {every: 90d}
+needs.safeguards: {required: true}
+needs.sites.max: 2
+needs.sites.writeWithin: 1ms
+needs.sites.third: true
+needs.constraints.maxNodes: 1
+needs.constraints.repairContracts: [next-business-day]
+`);
+
+/** Keys that say nothing of the cluster that is to be bought. */
+const NO_INPUT = ["$schema", "title", "description", "seed", "warmup", "expect", "needs.today", "needs.thorough"];
+
+const withKey = (document, [key, ...inner]: string[], value) =>
+  key === undefined ? value : { ...document, [key]: withKey(document?.[key], inner, value) };
+
+/** All that a plan chooses by, and the keys that it says change nothing; or why the question is refused. */
+function marketOf(document: unknown) {
+  const read = readQuestion({ text: JSON.stringify(document), fileName: "x.yaml", catalogue });
+  if ("problems" in read) return read;
+  const asked = assumeEnvironment(read);
+  const [{ candidates }, terms, gauge] = [candidatesFor(asked), termsOf(asked), newGauge()];
+  const figures = candidates.map((one) => {
+    const { measured, feasible } = judge(gauge, one, terms, "short");
+    return [one.id, feasible, priceOf(one, measured, terms).total.high];
+  });
+  return { figures: JSON.stringify(figures), unused: unheardIn(unheard(asked, candidates, true)) };
+}
+
+const usual = marketOf(parse(QUESTION));
+
+it("every key of a scenario and of its needs has an extreme value here", async () => {
+  const { properties } = JSON.parse((await hasim(["schema"])).stdout);
+  const keys = [...Object.keys(properties), ...Object.keys(properties.needs.properties).map((key) => `needs.${key}`)];
+  const tried = [...NO_INPUT, ...Object.keys(EXTREME)];
+  expect(keys.filter((key) => !tried.some((one) => `${one}.`.startsWith(`${key}.`)))).toEqual([]);
+});
+
+it.each(Object.entries(EXTREME))("%s changes the plan, is refused, or is said not to", (key, value) => {
+  const path = key.split(".");
+  const found = marketOf(withKey(parse(QUESTION), path, value));
+  if ("problems" in found) return;
+  const isSaid = found.unused.includes(path.at(-1)!);
+  const isSame = "figures" in usual && found.figures === usual.figures;
+  expect({ isSaid }).toEqual({ isSaid: isSame });
+});

@@ -1,0 +1,39 @@
+import { expect, test } from "vitest";
+import type { PlanResult } from "../../../src/planner/planResult.js";
+import { chartsOfPlan } from "../../../src/report/charts/chartsOf.js";
+import { planText } from "../../../src/report/plan/planText.js";
+import { planOf } from "../ask.js";
+
+/** A pair with a life of so many hours, of whose takeovers so many per cent fail. */
+const pair = (life: number, failing = 10) =>
+  planOf(`state: stateless
+node: {failures: {hardware: {life: {exponential: ${life}h}, detection: {exponential: 30s}}}}
+takeover: {exponential: 60s}
+manualRecovery: {exponential: 2h}
+coverage: ${100 - failing}%
+repair: {exponential: 24h}
+crews: 1
+needs: {constraints: {architectures: [active-passive], maxNodes: 2}}`);
+
+const down = ({ candidates }: PlanResult) => candidates[0]!.unavailability.mean!;
+
+test("levers say by how much the advice is down less when something gets better: as plans with that do", {
+  tags: "deep",
+}, () => {
+  const { sensitivity } = pair(2000).recommendation!.insight!;
+  const lever = (name: string) => sensitivity.find(({ parameter }) => parameter === name)!.elasticity;
+  const change = (more: PlanResult, less: PlanResult, by: number) => Math.log(down(more) / down(less)) / Math.log(by);
+  expect(lever("life of hardware")).toBeCloseTo(change(pair(2002), pair(1998), 2002 / 1998), 4);
+  expect(lever("share of takeovers that fail")).toBeCloseTo(
+    change(pair(2000, 10.01), pair(2000, 9.99), 10.01 / 9.99),
+    4,
+  );
+});
+
+test("levers are drawn, and told in the details; where nothing is advised there are none", { tags: "deep" }, () => {
+  const found = pair(2000);
+  expect([...chartsOfPlan(found).keys()]).toEqual(["front", "levers"]);
+  expect(planText(found, { colour: false, width: 100 })).toMatch(/What moves the downtime .*\n +life of hardware/);
+  const none = planOf("needs: {budget: $1/y, constraints: {architectures: [single]}}");
+  expect([...chartsOfPlan(none).keys()]).toEqual(["front"]);
+});

@@ -1,0 +1,82 @@
+import { readFileSync } from "node:fs";
+import { describe, expect, it } from "vitest";
+import { PLATFORMS } from "../../../../src/api/platforms.js";
+import { quantileRank, quantileRanks } from "../../../../src/kernel/statistics/durations/quantileRanks.js";
+import type { FaultKind } from "../../../../src/platforms/protocol.js";
+import { sideBySide } from "../../../../src/platforms/shared/clients/withClients.js";
+import { incidents, mean, platformIncidents } from "./play.js";
+
+const COUNT = 4000;
+
+/** When those whom clients ask know the new master, and when it first serves; with the INFO of all sentinels long ago, as in a fresh cluster. */
+function announced(fault: FaultKind, settings: object) {
+  const model = PLATFORMS.sentinel.incident({ ...PLATFORMS.sentinel.defaults, ...settings }, fault);
+  const told = sideBySide(model, { told: "announced", learn: [] });
+  return incidents(told, COUNT).map(({ restored, reached }) => ({ ttr: restored, switchMaster: reached }));
+}
+
+/** Quantiles of what was predicted within the 99 % interval of those measured, widened by `slack` seconds. */
+function expectWithin(predicted: readonly number[], measured: readonly number[], slack: number): void {
+  const [ours, theirs] = [predicted, measured].map((times) => [...times].sort((a, b) => a - b)) as [number[], number[]];
+  for (const q of [0.05, 0.5, 0.95]) {
+    const value = ours[quantileRank(ours.length, q) - 1]!;
+    const { low, high } = quantileRanks(theirs.length, q, 0.99);
+    expect(value, `p${100 * q}`).toBeGreaterThanOrEqual((theirs[low - 1] ?? 0) - slack);
+    expect(value, `p${100 * q}`).toBeLessThanOrEqual((theirs[high - 1] ?? Number.POSITIVE_INFINITY) + slack);
+  }
+}
+
+const measured = readFileSync(new URL("../../../fixtures/switchMaster.csv", import.meta.url), "utf8")
+  .split("\n")
+  .filter((line) => /^[a-z]+_master,/.test(line))
+  .map((line) => line.split(","))
+  .map(([fault, ttr, switchMaster]) => ({ fault, ttr: Number(ttr), switchMaster: Number(switchMaster) }));
+
+describe("+switch-master of Redis Sentinel 7.0.15", () => {
+  it.each([
+    ["sigkill_master", "kill", 65],
+    ["partition_master", "partition", 40],
+  ] as const)("%s: as late as measured, and as much later than the new master serves", (named, fault, trials) => {
+    const seen = measured.filter((row) => row.fault === named);
+    expect(seen).toHaveLength(trials);
+    // Measured on fresh clusters, whose last INFO was never within the second before the failure was agreed upon.
+    const predicted = announced(fault, { downAfter: 1, infoPeriod: 1e6 });
+    // Nothing closer than 50 ms means anything on the machine that measured.
+    expectWithin(
+      predicted.map((one) => one.switchMaster),
+      seen.map((one) => one.switchMaster),
+      0.1,
+    );
+    const gap = (one: { ttr: number; switchMaster: number }) => one.switchMaster - one.ttr;
+    expectWithin(predicted.map(gap), seen.map(gap), 0.05);
+  });
+
+  it("comes up to a second sooner where an INFO was due in between, as most are after a long down-after", {
+    tags: "deep",
+  }, () => {
+    const gap = (downAfter: number) => {
+      const seen = announced("kill", { downAfter }).map(({ ttr, switchMaster }) => switchMaster - ttr);
+      return { mean: mean(seen), least: Math.min(...seen), most: Math.max(...seen) };
+    };
+    // A second after the replica's link is gone every sentinel asks once a second: what is left of one is anything, then a tick.
+    const [second, tick] = [1 + 53.099 / (2 * 713), 0.713 / 10];
+    expect(gap(30).mean).toBeCloseTo(second / 2 + tick, 1);
+    expect(gap(30).least).toBeGreaterThanOrEqual(0.052);
+    expect(gap(30).most).toBeLessThanOrEqual(1 + 0.1 + 0.1);
+    expect(gap(1).mean).toBeGreaterThan(0.8);
+  });
+});
+
+describe("what a client that asks Sentinel reports, from production", () => {
+  it.each([
+    [3, 4.5],
+    [0.2, 1.5],
+  ])("down-after %s s: back after %s s, while the new master has served for a second", (downAfter, reported) => {
+    const seen = platformIncidents("sentinel", "kill", { downAfter }, COUNT);
+    const back = seen.map(({ reached }) => reached).sort((a, b) => a - b);
+    // It was told to a tenth of a second.
+    expect(back[quantileRank(COUNT, 0.05) - 1]).toBeLessThanOrEqual(reported + 0.05);
+    expect(back[quantileRank(COUNT, 0.95) - 1]).toBeGreaterThanOrEqual(reported - 0.05);
+    expect(mean(back) - mean(seen.map(({ restored }) => restored))).toBeGreaterThan(0.8);
+  });
+});

@@ -1,0 +1,14 @@
+import { levelVector } from "../../src/solvers/markov/stateSpace/chain.js";
+import { enumerate } from "../../src/solvers/markov/stateSpace/enumerate.js";
+import { longRunMean, steadyState } from "../../src/solvers/markov/steadyState/steadyState.js";
+import { designOf } from "../../src/study/answer.js";
+import { scenario } from "../scenario/catalogue.js";
+
+/** Long-run means of all levels and causes of a scenario, solved. */
+export function solvedLevels(text: string): Record<string, number> {
+  const found = designOf(scenario(text));
+  if ("complaints" in found) throw new Error(JSON.stringify(found.complaints));
+  const chain = enumerate(found.design.model);
+  const pi = steadyState(chain);
+  return Object.fromEntries(chain.levelNames.map((name, i) => [name, longRunMean(pi, levelVector(chain, i))]));
+}

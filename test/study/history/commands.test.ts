@@ -1,0 +1,78 @@
+import { expect, it } from "vitest";
+import { fit as fitted } from "../../../src/index.js";
+import { CAUSES } from "../../../src/study/history/causes.js";
+import { hasim } from "../../cli/hasim.js";
+import { example } from "../../importers/read.js";
+
+const OUTAGES = example("outages.csv");
+const node = (repair: string) =>
+  `node: {failures: {any: {life: 50d, repair: {exponential: ${repair}}, detection: immediate}}}`;
+const server = (repair = "5min") => `architecture: single\ntakeover: immediate\n${node(repair)}\n`;
+const run = (words: string, scenario = server(), history = OUTAGES) =>
+  hasim(words.split(" "), { "s.yaml": scenario, "h.csv": history });
+const held = async (scenario: string, history?: string) =>
+  JSON.parse((await run("solve s.yaml --history h.csv --json", scenario, history)).stdout).history;
+const causesOf = ({ leftOut }: { leftOut: { cause: string }[] }) => leftOut.map(({ cause }) => cause);
+
+it("fit prints what the library finds, and draws it", async () => {
+  const { stdout, files } = await run("fit h.csv --json --chart m.vl.json");
+  expect(JSON.parse(stdout)).toEqual(fitted({ "h.csv": OUTAGES }));
+  expect(files).toContain("m.vl.json");
+  expect((await run("fit h.csv")).stdout).toContain(fitted(OUTAGES).scenario);
+});
+
+it("says what the model leaves out, and whether chance explains the rest", async () => {
+  const { code, stdout } = await run("solve s.yaml --history h.csv");
+  expect(code).toBe(0);
+  expect(stdout.replace(/\s+/g, " ")).toMatch(
+    /says 36.5 min a year.*worse than chance.*deploys 3.25 h a year 3 of 10.*Without them.*chance can explain/,
+  );
+  expect((await held(server("2d").replace("50d", "10d"))).had.verdict).toBe("better");
+});
+
+it("knows every cause as left out of a bare cluster, and none that it has", async () => {
+  const words = [
+    "cert",
+    "deploy",
+    "config",
+    "DNS",
+    "human error",
+    "power",
+    "network",
+    "overload",
+    "dependency",
+    "in maintenance",
+  ];
+  const history = `date,minutes,cause\n${words.map((word, i) => `2024-${String(i + 1).padStart(2, "0")}-01,5,${word}`).join("\n")}`;
+  expect(causesOf(await held(`architecture: active-passive\n${node("1h")}`, history))).toEqual(
+    CAUSES.map(({ name }) => name),
+  );
+  expect(causesOf(await held(`${server()}disruptions: [{kind: release}]`))).toEqual(["certificates"]);
+  expect(causesOf(await held(`stack: {services: {a: {architecture: single, ${node("1h")}}}}`))).toEqual([
+    "deploys",
+    "certificates",
+  ]);
+});
+
+it("counts planned work where the model has some", async () => {
+  expect(
+    (await held(`${server()}maintenance: [{kind: patching, every: {exponential: 30d}, takes: {exponential: 10min}}]`))
+      .had.outages,
+  ).toBe(11);
+});
+
+it.each([
+  ["run h.csv", 'try "hasim fit h.csv"'],
+  ["check h.csv", 'try "hasim fit h.csv"'],
+  ["import h.csv", 'try "hasim fit h.csv"'],
+  ["run s.yaml --history h.csv --csv h.csv", "is read, and --csv would write over it"],
+  ["run s.yaml --since 2024-01-01", "add --history"],
+  ["fit s.yaml", "is no history"],
+  ["fit h.csv --since yesterday", '--since: "yesterday" is no day'],
+  ["fit h.csv --since 2025-01-01", "from 2024-01-09 to 2024-12-11"],
+  ["fit h.csv --service web", 'has no service "web"'],
+])("refuses %s", async (words, why) => {
+  const { code, stdout, stderr } = await run(words);
+  expect(stdout + stderr).toContain(why);
+  expect(code).toBe(2);
+});

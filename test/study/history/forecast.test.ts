@@ -1,0 +1,134 @@
+import seedrandom from "seedrandom";
+import { describe, expect, it } from "vitest";
+import { fit as fitHistory } from "../../../src/index.js";
+import { forecastDowntime } from "../../../src/study/history/prediction.js";
+import { hasim } from "../../cli/hasim.js";
+import { example } from "../../importers/read.js";
+
+const [MINUTE, HOUR, DAY] = [60, 3600, 86_400];
+/** Monday, 1 January 2024. */
+const START = 1_704_067_200;
+const RECORD = { since: String(START), until: String(START + 364 * DAY) };
+
+/** A record of 364 days with outages of these lengths, evenly spaced and starting at 10:00. */
+function writeRecord(lengths: readonly number[]): string {
+  const rows = lengths.map((length, i) => {
+    const from = START + Math.floor((350 * (i + 0.5)) / lengths.length) * DAY + 10 * HOUR;
+    return `${from},${from + length}`;
+  });
+  return ["start,end", ...rows].join("\n");
+}
+const forecast = (text: string, options = {}) =>
+  fitHistory(text, { ...RECORD, forecast: "364d", ...options }).forecast!;
+const repeat = (count: number, length: number): number[] => Array(count).fill(length);
+
+describe("a forecast from a history", () => {
+  it("is the same from the command and the library, and absent unless asked for", async () => {
+    const files = { "h.csv": example("outages.csv") };
+    const { stdout } = await hasim(["fit", "h.csv", "--forecast", "180d", "--json"], files);
+    expect(JSON.parse(stdout)).toEqual(fitHistory(files, { forecast: "180d" }));
+    expect(fitHistory(files)).not.toHaveProperty("forecast");
+    expect((await hasim(["fit", "h.csv", "--forecast", "180d"], files)).stdout).toMatch(
+      /Forecast for the next 180 days\n.*95% prediction interval\n +Downtime/,
+    );
+  });
+
+  it.each([[[]], [[HOUR]], [[HOUR, 5 * MINUTE]]])(
+    "allows both a quiet and a bad year after outages of %j s",
+    (lengths) => {
+      const { downtime, notes } = forecast(writeRecord(lengths));
+      expect(downtime.low).toBe(0);
+      expect(downtime.median).toBeLessThan(3 * HOUR);
+      expect(downtime.high).toBeGreaterThan(5 * HOUR);
+      expect(downtime.high).toBeLessThan(3 * DAY);
+      expect(notes.join()).toMatch(/no outage|with only/);
+    },
+  );
+
+  it("expects less after a longer record without an outage", () => {
+    const upperEnd = (days: number) => forecast("start,end", { until: String(START + days * DAY) }).downtime.high;
+    expect(upperEnd(1000)).toBeLessThan(upperEnd(100) / 2);
+  });
+
+  it.each([
+    ["equal durations", repeat(30, 10 * MINUTE)],
+    ["blips", repeat(20, 15)],
+    ["many outages", repeat(300, MINUTE)],
+    ["one long outage among short ones", [MINUTE, MINUTE, 10 * DAY]],
+    ["one long outage among hundreds", [...repeat(300, 15), 12 * HOUR]],
+  ])("leaves room on both sides of the record with %s", (_, lengths) => {
+    const { downtime, fittedDowntime } = forecast(writeRecord(lengths));
+    expect(fittedDowntime).toBeCloseTo(lengths.reduce((sum, one) => sum + one));
+    expect(downtime.low).toBeLessThan(fittedDowntime / 2);
+    expect(downtime.high).toBeGreaterThan(2 * fittedDowntime);
+    expect(downtime.median).toBeLessThan(2 * fittedDowntime);
+  });
+
+  it("carries an open outage into the next period, and never exceeds that period", () => {
+    const endingAt = (to: number) => `${writeRecord(repeat(3, HOUR))}\n${START + 360 * DAY},${START + to * DAY}`;
+    const [ended, open] = [364, 400].map((to) => forecast(endingAt(to), { forecast: "1d" }).downtime);
+    expect(ended.median).toBe(0);
+    expect(open.median).toBeGreaterThan(DAY / 2);
+    expect(open.high).toBe(DAY);
+    const alwaysDown = forecast(`start,end\n${START},${START + 364 * DAY}`);
+    expect(alwaysDown.availability.median).toBeCloseTo(0, 3);
+    expect(alwaysDown.availability.low).toBeGreaterThanOrEqual(0);
+  });
+
+  it("counts only service hours", () => {
+    const hours = { hours: "10:00-11:00" };
+    const [short, long] = [HOUR, 9 * HOUR].map((length) => forecast(writeRecord(repeat(20, length)), hours));
+    expect(long).toEqual(short);
+    expect(long.fittedDowntime).toBeCloseTo(20 * HOUR);
+    expect(long.availability.median).toBeCloseTo(1 - long.downtime.median / (364 * HOUR));
+  });
+
+  it("is about the average host of a fleet, and about any of several services", () => {
+    const rows = writeRecord(repeat(100, HOUR)).split("\n").slice(1);
+    const [fleet, whole] = ["host", "service"].map((column) =>
+      forecast([`start,end,${column}`, ...rows.map((row, i) => `${row},n${i % 10}`)].join("\n")),
+    );
+    expect(fleet.fittedDowntime).toBeCloseTo(10 * HOUR);
+    expect(whole.downtime.median / fleet.downtime.median).toBeGreaterThan(9);
+    expect(whole.downtime.median / fleet.downtime.median).toBeLessThan(11);
+  });
+
+  it.each([
+    ["6m", 'try "6months"'],
+    ["180", 'try "180d"'],
+    ["0s", "longer than 0"],
+    ["soon", "is not a duration"],
+  ])("refuses --forecast %s", async (period, message) => {
+    const { code, stderr } = await hasim(["fit", "h.csv", "--forecast", period], { "h.csv": example("outages.csv") });
+    expect(stderr).toContain(message);
+    expect(code).toBe(2);
+  });
+});
+
+// The services differ in rate, duration and shape, and change between the years: by a process that is not the forecast's own.
+it("holds the next year of simulated services that drift, with a median near the middle", { tags: "deep" }, () => {
+  const random = seedrandom("forecast");
+  const exponential = () => -Math.log(random());
+  const normal = () => Math.sqrt(2 * exponential()) * Math.cos(2 * Math.PI * random());
+  const shapes = [exponential, () => exponential() ** 2 / 2, () => Math.exp(1.3 * normal() - 0.845)];
+  const trials = 400;
+  let [held, above] = [0, 0];
+  for (let trial = 0; trial < trials; trial++) {
+    const [rate, mean] = [3 * 10 ** random(), 20 * MINUTE * 20 ** random()];
+    const drawYear = (drift: number): number[] => {
+      const lengths: number[] = [];
+      for (let at = exponential(); at < rate * drift; at += exponential())
+        lengths.push(Math.ceil(mean * shapes[trial % 3]()));
+      return lengths;
+    };
+    const outages = drawYear(1).map((to) => ({ from: 0, to, isOpen: false, isCut: false, cause: undefined }));
+    const tracks = [{ from: 0, to: 364 * DAY, outages }];
+    const { downtime } = forecastDowntime({ tracks, serviceHours: undefined }, 364 * DAY, 400);
+    const next = drawYear(Math.exp(0.7 * normal())).reduce((sum, one) => sum + one, 0);
+    if (downtime.low <= next && next <= downtime.high) held++;
+    if (next > downtime.median) above++;
+  }
+  expect(held / trials).toBeGreaterThan(0.95 - 3 * Math.sqrt((0.95 * 0.05) / trials));
+  // Of these services about 57% exceed the median, because it leaves more room for a quiet year than their drift does.
+  expect(Math.abs(above / trials - 0.5)).toBeLessThan(0.07 + 3 * Math.sqrt(0.25 / trials));
+});

@@ -1,0 +1,111 @@
+import seedrandom from "seedrandom";
+import { describe, expect, it } from "vitest";
+import { fit as fitted, simulate, solve } from "../../../src/index.js";
+import { fittedLaws } from "../../../src/kernel/statistics/durations/fittedLaws.js";
+import { downtimesOfPeriods } from "../../../src/study/history/periods.js";
+import { example } from "../../importers/read.js";
+
+type Random = () => number;
+const exponential = (random: Random) => -Math.log(random());
+const normal = (random: Random) => Math.sqrt(2 * exponential(random)) * Math.cos(2 * Math.PI * random());
+const many = <One>(length: number, one: () => One): One[] => Array.from({ length }, one);
+const errorOf = (share: number, trials: number) => Math.sqrt((share * (1 - share)) / trials);
+
+/** Each of mean 1, drawn without the program's own laws; `spread` is the standard error of ln(mean) times √n, at most. */
+const LAWS = [
+  { kind: "exponential", shape: 1, spread: 1, draw: exponential },
+  { kind: "weibull", shape: 0.5, spread: 2.5, draw: (random: Random) => exponential(random) ** 2 / 2 },
+  { kind: "lognormal", shape: 1, spread: 1.3, draw: (random: Random) => Math.exp(normal(random) - 0.5) },
+];
+
+describe.each(LAWS)("a known $kind law", ({ kind, shape, spread, draw }) => {
+  it.each([Number.POSITIVE_INFINITY, 1.5])("is recovered from durations cut off at %d", (cut) => {
+    const random = seedrandom(kind);
+    const all = many(2000, () => draw(random));
+    const ended = all.filter((x) => x < cut);
+    const [best] = fittedLaws(
+      ended,
+      many(all.length - ended.length, () => cut),
+      1e-9,
+    );
+    expect(best.kind).toBe(kind);
+    expect(Math.abs(Math.log(best.mean))).toBeLessThan((3 * spread) / Math.sqrt(ended.length));
+    expect(Math.abs(best.shape / shape - 1)).toBeLessThan(3 / Math.sqrt(ended.length));
+  });
+
+  it("is rejected one time in twenty", () => {
+    const random = seedrandom(kind);
+    const fits = many(
+      1000,
+      () =>
+        fittedLaws(
+          many(40, () => draw(random)),
+          [],
+          1e-9,
+        ).find((law) => law.kind === kind)!.fits,
+    );
+    const rejected = fits.filter((one) => !one).length / 1000;
+    expect(Math.abs(rejected - 0.05)).toBeLessThan(3 * errorOf(0.05, 1000));
+  });
+});
+
+it("finds that no law fits restarts mixed with repairs", () => {
+  const random = seedrandom("mixed");
+  const lengths = many(100, () => (random() < 0.5 ? 60 : 20_000) * (1 + random()));
+  expect(fittedLaws(lengths, [], 1).map(({ fits }) => fits)).toEqual([false, false, false]);
+});
+
+it("has intervals that cover", () => expectCoverage(60));
+it("has intervals that cover, seen closely", { tags: "deep" }, () => expectCoverage(600));
+
+function expectCoverage(trials: number): void {
+  const random = seedrandom("cover");
+  const [since, until, life, repair] = [1704067200, 1735689600, 15 * 86400, 3600];
+  const fits = many(trials, () => {
+    const rows = ["start,end"];
+    for (let at = since + life * exponential(random); at < until; at += life * exponential(random)) {
+      const from = at;
+      at += repair * LAWS[2].draw(random);
+      rows.push(`${from},${at}`);
+    }
+    return fitted(rows.join("\n"), { since: String(since), until: String(until) });
+  });
+  const truth = life / (life + repair);
+  for (const all of [fits, fits.flatMap(({ months }) => months)]) {
+    const covered = all.filter(({ availability: { low, high } }) => low <= truth && truth <= high).length / all.length;
+    expect(covered).toBeGreaterThan(0.95 - 3 * errorOf(0.95, all.length));
+  }
+}
+
+it("writes a scenario that has the downtime of the history, to the three digits of its means", () => {
+  const { scenario, downtimePerYear } = fitted(example("outages.csv"));
+  expect(solve(`architecture: single\n${scenario}`).downtimePerYear.mean! / downtimePerYear.mean!).toBeCloseTo(1, 2);
+});
+
+it.each([3, 5000])("draws periods with the mean and variance of %d exponential outages", (outages) => {
+  const scores = downtimesOfPeriods(outages, 1, null).map((total) => (total - outages) / Math.sqrt(2 * outages));
+  const n = scores.length;
+  expect(Math.abs(scores.reduce((sum, z) => sum + z, 0) / n)).toBeLessThan(3 / Math.sqrt(n));
+  expect(Math.abs(scores.reduce((sum, z) => sum + z * z, 0) / n - 1)).toBeLessThan(
+    3 * Math.sqrt((2 + 6 / outages) / n),
+  );
+});
+
+it.for([
+  "architecture: single",
+  "architecture: active-passive",
+  "{architecture: active-passive, disruptions: [{kind: release}]}",
+  "{architecture: active-passive, coverage: 80%}",
+])("draws years like those simulated of %s, within a factor of two", { tags: "deep" }, (scenario) => {
+  const { perService, outageDuration, yearlyDowntime } = simulate(scenario);
+  const outages = perService.outagesPerYear.mean!;
+  const years = downtimesOfPeriods(outages, perService.downtimePerYear.mean! / outages, outageDuration);
+  for (const [quantile, beyond] of [
+    ["p50", 0.5],
+    ["p95", 0.05],
+    ["p99", 0.01],
+  ] as const) {
+    const share = years.filter((year) => year > yearlyDowntime!.quantiles![quantile].mean!).length / years.length;
+    expect.soft(Math.abs(Math.log2(share / beyond))).toBeLessThan(1);
+  }
+});

@@ -1,0 +1,150 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { REPORTS } from "../../../src/cli/reports.js";
+import { simulate } from "../../../src/index.js";
+import { hasim, somewhere } from "../../cli/hasim.js";
+import { example } from "../../importers/read.js";
+
+const QUICK = ["--max-events", "4000", "--precision", "30%"];
+const SERVER = `architecture: single
+state: stateless
+detection: immediate
+takeover: immediate
+coverage: 100%
+node: {failures: {hardware: {life: 60d, repair: {deterministic: 1h}}}}
+`;
+const files = { "s.yaml": SERVER, "sloth.yml": example("sloth.yml") };
+
+async function json(words: readonly string[], given: Record<string, string> = files) {
+  const { stdout, code, stderr } = await hasim([...words, ...QUICK, "--json"], given);
+  expect(code, stderr).toBeLessThan(2);
+  return { ...JSON.parse(stdout), code };
+}
+
+describe("run", () => {
+  test("--slo changes no other number and no exit code, even if the SLO is mostly missed", async () => {
+    const { slo, ...others } = await json(["run", "s.yaml", "--slo", "99.999%", "--window", "year"]);
+    expect(slo.missProbability).toBeGreaterThan(0.5);
+    expect(others).toEqual(await json(["run", "s.yaml"]));
+  });
+
+  test("the production figures are those of the same scenario with its environment named", async () => {
+    const words = ["run", "s.yaml", "--arch", "active-passive", "--slo", "99.9%", "--longer-than", "15min"];
+    const { inProduction, missProbability } = (await json(words)).slo;
+    const modeled = (await json([...words, "--environment", inProduction.environment])).slo;
+    expect(modeled.inProduction).toBeUndefined();
+    expect(inProduction.intervals).toEqual(modeled.intervals);
+    expect(inProduction.missProbability).toBeGreaterThan(10 * missProbability);
+  });
+
+  test("flags override single keys of the scenario", async () => {
+    const given = { "s.yaml": `${SERVER}environment: none\nslo: 99.9%\n` };
+    const { slo } = await json(["run", "s.yaml", "--window", "month"], given);
+    expect(slo).toMatchObject({ target: 0.999, window: 2_629_800, errorBudget: 2629.8 });
+    expect(slo.inProduction).toBeUndefined();
+  });
+
+  test("the text leads with the answer in production, in 80 columns", async () => {
+    const { stdout } = await hasim(["run", "s.yaml", "--slo", "99.9%", "--longer-than", "15min", ...QUICK], files);
+    const section = stdout.slice(stdout.indexOf("SLO 99.9% per 30 days: error budget 43.2 min"));
+    expect(section).toMatch(/Not safe to promise: in production it is missed in \d+% of windows/);
+    expect(section).toMatch(/As modeled +In production \(datacenter\)\n +Chance of a miss/);
+    for (const row of section.split("\n\n")[1]!.split("\n")) expect(row.length).toBeLessThanOrEqual(80);
+  });
+
+  test("the report has the answer as its verdict, and the figures", () => {
+    const result = simulate(`${SERVER}environment: none\nslo: 99%`, {}, { maxEvents: 4000, mttfEvents: 1000 });
+    const { verdict, sections } = REPORTS.result.report(result);
+    expect(verdict.text).toContain("error budget 7.2 h. Safe to promise");
+    expect(JSON.stringify(sections.objectives)).toContain("Can promise");
+  });
+
+  test.each([
+    [["--slo", "100%"], /--slo.*leaves no error budget/],
+    [["--slo", "high"], /--slo.*"high"/],
+    [["--slo", "99.9%", "--window", "30"], /--window.*has no unit.*30d/s],
+    [["--slo", "99.9%", "--window", "5s"], /--window.*between a minute and 10 years/],
+    [["--slo", "99.9%", "--longer-than", "soon"], /--longer-than.*"soon"/],
+    [["--slo", "absent.yaml"], /absent.yaml: there is no such file/],
+    [["--slo", "s.yaml"], /is not a Sloth, Pyrra or OpenSLO file/],
+    [["--slo-name", "a"], /--slo-name.*name the file with --slo/],
+    [["--slo", "sloth.yml", "--slo-name", "checkout-under-300ms"], /about latency, not availability/],
+  ])("%j is refused", async (words, message) => {
+    const { code, stderr } = await hasim(["run", "s.yaml", ...words], files);
+    expect([code, stderr]).toEqual([2, expect.stringMatching(message)]);
+  });
+});
+
+describe("an SLO file", () => {
+  const withConfig = { ...files, "patroni.yml": example("patroni.yml") };
+  test.each([
+    [["run", "s.yaml", "--slo", "sloth.yml"]],
+    [["run", "s.yaml", "sloth.yml"]],
+    [["solve", "sloth.yml", "s.yaml"]],
+    [["run", "sloth.yml", "--arch", "single", "--years", "1"]],
+    [["run", "sloth.yml", "patroni.yml", "--method", "crude", "--years", "1"]],
+  ])("gives the target in %j", async (words) => {
+    const { slo } = await json([...words, "--environment", "none"], withConfig);
+    expect(slo).toMatchObject({ target: 0.999, errorBudget: 2592 });
+  });
+
+  test("is no cluster by itself, but check accepts it", async () => {
+    expect(await hasim(["run", "sloth.yml"], files)).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining("--arch"),
+    });
+    const checked = await hasim(["check", "s.yaml", "sloth.yml"], files);
+    expect(checked).toMatchObject({ code: 0, stdout: expect.stringContaining("checkout-availability, 99.9%") });
+  });
+
+  test("is written into the scenario by import", async () => {
+    const { stdout } = await hasim(["import", "patroni.yml", "sloth.yml"], withConfig);
+    expect(stdout).toMatch(/^slo:\n {2}target: 99.9%/m);
+  });
+
+  test("is never overwritten", async () => {
+    const { code, stderr } = await hasim(["plan", "sloth.yml", "--out", "sloth.yml"], files);
+    expect([code, stderr]).toEqual([2, expect.stringContaining("sloth.yml")]);
+  });
+});
+
+test("a stack has figures in production too, where its environment burns the budget", async () => {
+  const stack = "stack: {services: {shop: {dependsOn: [payments]}, payments: {availability: 99.999%}}}\n";
+  const { slo } = await json(["solve", "s.yaml", "--slo", "99.9%"], { "s.yaml": stack });
+  const modeled = await json(["solve", "s.yaml", "--slo", "99.9%", "--environment", "datacenter"], { "s.yaml": stack });
+  expect(slo.burn.map(({ cause }: { cause: string }) => cause)).toEqual(["payments"]);
+  expect(slo.inProduction.burn[0].cause).toBe("release");
+  expect(slo.inProduction.missProbability).toBe(modeled.slo.missProbability);
+});
+
+test("compare has the figures of each design", async () => {
+  const words = ["compare", "s.yaml", "sloth.yml", "--arch", "single,active-passive", "--environment", "none"];
+  const [single, pair] = (await json(words)).results;
+  expect(single.slo.promisable).toBeLessThan(pair.slo.promisable);
+  expect((await hasim([...words, ...QUICK], files)).stdout).toMatch(/Design +Miss +Promise\n +single +[\d.]+%/);
+});
+
+test("a sweep over deploys says how often a team may release", async () => {
+  // Every deploy that fails misses the SLO, so 5% of windows are reached at 5.2 deploys a month.
+  const scenario = `architecture: single
+environment: none
+node: {failures: {hardware: {life: 1000y}}}
+changes: {failureRate: 1%, rollback: {deterministic: 1h}}
+slo: 99.9%
+`;
+  const folder = somewhere();
+  const words = ["sweep", "s.yaml", "--vary", "changes.deploys=8/month,1/month,4/month", "--csv", "s.csv"];
+  const { stdout, code } = await hasim([...words, "--max-events", "40000"], { "s.yaml": scenario }, folder);
+  expect(code).toBe(0);
+  expect(stdout.replace(/\s+/g, " ")).toMatch(
+    /You can deploy up to 4\/month and keep 99.9% in 95% of windows; at 8\/month it is missed in [78](\.\d)?%\./,
+  );
+  const [header, first] = readFileSync(join(folder, "s.csv"), "utf8")
+    .split("\n")
+    .map((line) => line.split(","));
+  const cell = (name: string) => Number(first![header!.indexOf(name)]);
+  const error = (cell("slo.missProbability.high") - cell("slo.missProbability.low")) / 4;
+  expect(Math.abs(cell("slo.missProbability") - (1 - Math.exp((-0.08 * 30) / 30.4375)))).toBeLessThan(4 * error);
+  expect(cell("slo.errorBudget")).toBe(2592);
+});

@@ -1,0 +1,55 @@
+import { expect, it } from "vitest";
+import { solve } from "../../../src/index.js";
+import { type Ask, DEFAULT_ASK } from "../../../src/study/method/ask.js";
+import { answerStack } from "../../../src/study/stack/stackAnswer.js";
+import { stackIn } from "./ask.js";
+
+const COMMON = `
+node: {failures: {hardware: {life: {exponential: 100000000y}, repair: {exponential: 5h}}}}
+crews: unlimited
+detection: immediate
+takeover: immediate
+coverage: 100%`;
+const fails = (life: string, repair: string) =>
+  `life: {exponential: ${life}}, repair: {exponential: ${repair}}, detection: immediate, restart: immediate`;
+const places = (inHosts: string) => `
+  - {name: zone, kind: zone, ${fails("4000h", "10h")}, inside: [
+      {name: host 1, kind: host, ${fails("2000h", "20h")}${inHosts}},
+      {name: host 2, kind: host, ${fails("2000h", "20h")}${inHosts}}]}`;
+
+/** Two services that each need one of the same two hosts: either is up exactly when the other is. */
+const shared = stackIn(`${COMMON}
+stack:
+  sites: ${places("")}
+  services:
+    web: {architecture: active-active, nodes: 2, in: [host 1, host 2], dependsOn: [queue]}
+    queue: {architecture: active-active, in: {host 2: 1, host 1: 1}}`);
+/** So both are down as long as one of them alone would be. */
+const alone = `${COMMON}
+architecture: active-active
+nodes: 2
+sites: ${places(", nodes: 1")}`;
+
+it("hosts that services share, in a zone around them, take all of them at once", { tags: "deep" }, () => {
+  const exact = solve(alone).unavailability.mean!;
+  // A host that is lost while the zone is: nearly independent, so about 10/4010 + (20/2020)².
+  expect(exact / (10 / 4010 + (20 / 2020) ** 2)).toBeCloseTo(1, 1);
+  const found = (how: Partial<Ask>) => answerStack(shared, { ...DEFAULT_ASK, level: 0.999, ...how }).unavailability;
+  expect(found({ method: "exact" }).mean! / exact).toBeCloseTo(1, 9);
+  const { low, high } = found({ exact: { maxStates: 5 } });
+  expect(low).toBeLessThan(exact);
+  expect(high).toBeGreaterThan(exact);
+});
+
+it.each(["four-hour", "next-business-day"])(
+  "a host is lost and repaired as a server is that is a node itself: %s",
+  (contract) => {
+    const server = (what: string) =>
+      solve(`architecture: single\nrepairContract: ${contract}\ntakeover: 1s\ncoverage: 100%\n${what}`);
+    const onHost = server(`node: {failures: {app: {life: 100000000y, repair: 1min}}}
+sites: [{name: host, kind: host, nodes: 1, restart: 1s}]`);
+    const asServer = server("node: {failures: {hardware: {}}}");
+    expect(onHost.outagesPerYear.mean! / asServer.outagesPerYear.mean!).toBeCloseTo(1, 2);
+    expect(onHost.downtimePerYear.mean! / asServer.downtimePerYear.mean!).toBeCloseTo(1, 2);
+  },
+);

@@ -1,0 +1,82 @@
+import { describe, expect, it } from "vitest";
+import { stackChart } from "../../../src/report/charts/stack.js";
+import { YEAR } from "../../../src/solvers/simulation/observers/observation.js";
+import { type Ask, DEFAULT_ASK } from "../../../src/study/method/ask.js";
+import { answerStack } from "../../../src/study/stack/stackAnswer.js";
+import { stackIn } from "./ask.js";
+
+/** Servers that never fail, in rooms that do: a room is down for q of the time. */
+const question = stackIn(`
+node: {failures: {hardware: {life: {exponential: 100000000y}, repair: {exponential: 1h}}}}
+crews: unlimited
+detection: immediate
+takeover: immediate
+coverage: 100%
+stack:
+  usersSee: [shop, till]
+  sites:
+    - {name: cellar, kind: room, life: {exponential: 980h}, repair: {exponential: 20h}, detection: immediate, restart: immediate}
+    - {name: attic, kind: room, life: {exponential: 980h}, repair: {exponential: 20h}, detection: immediate, restart: immediate}
+  services:
+    shop: {dependsOn: [{anyOf: [old, new]}, sign-in]}
+    old: {architecture: single, in: [cellar]}
+    new: {architecture: active-active, nodes: 2, service: {need: 1}, in: [cellar]}
+    sign-in: {availability: 99%, outage: 1h}
+    till: {architecture: single, in: [attic], dependsOn: [ledger]}
+    ledger: {architecture: single, in: [attic]}
+    mirror: {architecture: active-active, nodes: 2, service: {need: 1}, in: [cellar, attic]}`);
+const q = 20 / 1000;
+
+describe("services that stand in the same site", () => {
+  const found = (how: Partial<Ask>) => answerStack(question, { ...DEFAULT_ASK, ...how });
+
+  it("are no second for one another: the site is the single point of failure, and is named", () => {
+    const result = found({ method: "exact" });
+    expect(result.singlePoints).toEqual([
+      { service: "sign-in", faults: [] },
+      { service: "till", faults: ["hardware", "attic"] },
+      { service: "ledger", faults: ["hardware", "attic"] },
+      { site: "cellar", services: ["old", "new"] },
+    ]);
+    expect(JSON.stringify(stackChart(result).title)).toContain("cellar takes all down alone");
+  });
+
+  it.each([
+    ["solved in one", { method: "exact" }, 1e-6],
+    // Half-widths of 2 % at 95 %: three times that is never seen.
+    ["simulated in one", { method: "crude", precision: 0.02 }, 0.06],
+  ] as const)("leave and spare what they really do, %s", { tags: "deep" }, (_, how, within) => {
+    const { services } = found(how);
+    const near = (value: number, expected: number) => expect(Math.abs(value / expected - 1)).toBeLessThan(within);
+    // Either would be enough, and both are gone with the cellar.
+    near(1 - services.shop!.ceiling!, 1 - (1 - q) * 0.99);
+    near(services.old!.wouldSave, YEAR * 0.99 * q * (1 - q));
+    near(services.new!.wouldSave, YEAR * 0.99 * q * (1 - q));
+    // Each is needed, and the other one is down just then.
+    near(1 - services.till!.ceiling!, q);
+    expect(services.till!.wouldSave).toBeLessThan(1);
+    expect(services.ledger!.wouldSave).toBeLessThan(1);
+  });
+});
+
+it("a service that is down for ten hours a year with its room is not said to have more than five nines", {
+  tags: "deep",
+}, () => {
+  const inRooms = (rooms: string, spread: string) =>
+    stackIn(`repair: {lognormal: {mean: 6h, sigma: 0.6}}
+crews: 1
+stack:
+  sites: [${rooms}]
+  services:
+    either: {dependsOn: [{anyOf: [old, new]}]}
+    old: {architecture: active-active, nodes: 3, service: {need: 1}, in: [${spread}]}
+    new: {architecture: active-active, nodes: 3, service: {need: 1}, in: [${spread}]}`);
+  const told = (question: ReturnType<typeof stackIn>) => {
+    const { method, warnings } = answerStack(question, { ...DEFAULT_ASK, precision: 0.3 });
+    expect(method).toBe("combined");
+    return warnings.filter(({ code }) => code === "no-common-cause").map(({ text }) => text);
+  };
+  expect(told(inRooms("{name: a, kind: room}", "a"))).toEqual([]);
+  const three = inRooms("{name: a, kind: room}, {name: b, kind: room}, {name: c, kind: room}", "a, b, c");
+  expect(told(three)).toEqual([expect.stringMatching(/^old, new: .*: a bad release or a person can take/)]);
+});

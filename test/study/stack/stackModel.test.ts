@@ -1,0 +1,94 @@
+import { describe, expect, it } from "vitest";
+import { exactFigures } from "../../../src/metrics/exact.js";
+import { designOf } from "../../../src/study/answer.js";
+import { DEFAULT_ASK } from "../../../src/study/method/ask.js";
+import { answerStack } from "../../../src/study/stack/stackAnswer.js";
+import { modelOf } from "../../../src/study/stack/stackQuestion.js";
+import { scenario } from "../../scenario/catalogue.js";
+import { stackIn } from "./ask.js";
+
+const SERVERS = [
+  "node: {failures: {hardware: {life: 100h, repair: {exponential: 5h}}}}",
+  "detection: immediate",
+  "takeover: {exponential: 1h}",
+  "coverage: 100%",
+  "horizon: 1y",
+].join("\n");
+
+/** Stacks small enough to be one chain. */
+const stacks: Readonly<Record<string, string>> = {
+  "a shared database under two tiers": `
+    either: {dependsOn: [{anyOf: [a, b]}]}
+    a: {availability: 90%, outage: 3h, dependsOn: [db]}
+    b: {availability: 80%, outage: 1h, dependsOn: [db]}
+    db: {architecture: active-passive, nodes: 2}`,
+  "two of three": `
+    all: {dependsOn: [{anyOf: [a, b, c], need: 2}]}
+    a: {availability: 90%, outage: 3h}
+    b: {availability: 80%, outage: 1h}
+    c: {architecture: single}`,
+  "a cache whose outages take the web tier down, one in four": `
+    web: {architecture: active-active, nodes: 2, service: {need: 1}, dependsOn: [{name: cache, hard: false, takesDown: 25%}]}
+    cache: {availability: 90%, outage: 3h, dependsOn: [{name: disk, hard: false, takesDown: 50%}]}
+    disk: {availability: 80%, outage: 5h}`,
+  "storms on both sides of a pair": `
+    front: {dependsOn: [{anyOf: [a, b]}]}
+    a: {availability: 95%, outage: 1h, dependsOn: [{name: c, hard: false, takesDown: 50%}]}
+    b: {availability: 90%, outage: 2h, dependsOn: [{name: c, hard: false, takesDown: 50%}]}
+    c: {availability: 70%, outage: 4h}`,
+};
+
+describe("services put together are what they are as one chain", () => {
+  it.each(Object.entries(stacks))("%s", (_, services) => {
+    const question = stackIn(`stack:\n  services:${services}\n${SERVERS}`);
+    const together = answerStack(question, { ...DEFAULT_ASK, method: "exact" });
+    const chain = exactFigures(modelOf(question, true), 0, { insight: false });
+    const same = (got: { mean: number | null }, expected: { mean: number | null }) =>
+      expect(got.mean! / expected.mean!).toBeCloseTo(1, 10);
+    same(together.unavailability, chain.unavailability);
+    same(together.outagesPerYear, chain.outagesPerYear);
+    if (chain.degraded.mean! > 0) same(together.degraded, chain.degraded);
+    for (const [s, { unavailability }] of Object.values(together.services).entries()) {
+      same(unavailability, chain.figures[`service:${s}`]!);
+    }
+  });
+});
+
+describe("services in one site fail with it", () => {
+  const common = `
+node: {failures: {hardware: {life: 100h, repair: {exponential: 5h}}}}
+crews: unlimited
+detection: immediate
+takeover: immediate
+coverage: 100%
+`;
+  const site = (nodes: string) =>
+    `{name: room, life: 300h, repair: {exponential: 20h}, detection: immediate, restart: {exponential: 2h}${nodes}}`;
+  const twoApart = (dependsOn: string) =>
+    stackIn(`${common}
+stack:
+  sites: [${site("")}]
+  services:
+    all: {dependsOn: ${dependsOn}}
+    a: {architecture: single, nodes: 1, in: [room]}
+    b: {architecture: single, nodes: 1, in: {room: 1}}`);
+  const oneCluster = (need: number) =>
+    scenario(`${common}
+architecture: active-active
+nodes: 2
+service: {need: ${need}}
+sites: [${site(", nodes: 2")}]`);
+
+  it.each([
+    ["either of two", "[{anyOf: [a, b]}]", 1],
+    ["both of two", "[a, b]", 2],
+  ])("%s is what a cluster of two nodes is there", (_, dependsOn, need) => {
+    const together = answerStack(twoApart(dependsOn), { ...DEFAULT_ASK, method: "exact" });
+    const fitted = designOf(oneCluster(need));
+    if (!("design" in fitted)) throw new Error("does not fit");
+    const one = exactFigures(fitted.design.model, 0, { insight: false });
+    expect(together.unavailability.mean! / one.unavailability.mean!).toBeCloseTo(1, 10);
+    expect(together.outagesPerYear.mean! / one.outagesPerYear.mean!).toBeCloseTo(1, 10);
+    expect(together.services.a!.unavailability.mean! / together.services.b!.unavailability.mean!).toBeCloseTo(1, 10);
+  });
+});

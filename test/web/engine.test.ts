@@ -1,0 +1,119 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, it } from "vitest";
+import { ARCHITECTURES } from "../../src/architectures/registry.js";
+import { YEAR } from "../../src/input/units/duration.js";
+import { rewritten } from "../../src/scenario/rewritten.js";
+import { Axis } from "../../src/web/axis.js";
+import { withControl } from "../../src/web/engine/controls.js";
+import { draftOf } from "../../src/web/engine/draft.js";
+import { figuresOf, ROUGH } from "../../src/web/engine/figures.js";
+import { play } from "../../src/web/engine/play.js";
+import { difference } from "../../src/web/words.js";
+import { hasim } from "../cli/hasim.js";
+
+const SCENARIOS = join(import.meta.dirname, "../../scenarios");
+const textOf = (name: string) => readFileSync(join(SCENARIOS, name), "utf8");
+const PAIR = "architecture: active-passive\ndetection: {heartbeat: {every: 1s, misses: 3}}\ntakeover: 5s\n";
+const set = (scenario: string, name: string, value: string, service?: string) =>
+  withControl(scenario, service, play({ scenario, service }).drill, name, value);
+
+describe("the stage", () => {
+  it.each(ARCHITECTURES.map(({ name }) => name))("of %s keeps its past when it is struck later", (name) => {
+    const { scenario } = set(PAIR, "architecture", name);
+    const first = play({ scenario });
+    const past = ({ actors }) => actors.map(({ spans }) => spans.filter(({ to }) => to < 700));
+    const kind = first.divisible ? "partition" : "freeze";
+    const later = play({
+      scenario,
+      faults: [first.faults[0].fault, { at: "700s", kind, target: "node-1", for: "1min" }],
+    });
+    expect(later.result.faults).toHaveLength(2);
+    expect(past(later)).toEqual(past(first));
+  });
+
+  it("tells a scenario's own experiment as drill does", async () => {
+    const scenario = textOf("drills/zone-down.yaml");
+    const { stdout } = await hasim(["drill", "own.yaml", "--json"], { "own.yaml": scenario });
+    const { result, actors } = play({ scenario });
+    expect(result.timeline).toEqual(JSON.parse(stdout).timeline);
+    expect(actors.map(({ places }) => places[0].name).join("")).toBe("aabbcc");
+  });
+
+  it("plays a cluster that has a common cause", () => {
+    expect(play({ scenario: textOf("common-cause.yaml") }).result.faults).toHaveLength(1);
+  });
+
+  it("forgets the faults of a node that is no longer there", () => {
+    const faults = ["node-3", "node-2"].map((target) => ({ at: "2s", kind: "freeze", target, for: "5s" }));
+    expect(play({ scenario: PAIR, faults }).result.faults).toMatchObject([{ target: "node-2" }]);
+  });
+
+  it("does not say that all is well of a fault during an outage", () => {
+    const faults = [1, 2].map((node) => ({ at: `${node}s`, kind: "shutdown", target: `node-${node}`, for: "1min" }));
+    expect(play({ scenario: PAIR, faults }).outcome.text).not.toContain("goes on");
+  });
+
+  it("plays the scenarios that come with hasim, and writes them again as they were meant", { tags: "deep" }, () => {
+    const names = readdirSync(SCENARIOS, { recursive: true }).filter((name) =>
+      /^(essay\/|stack\/)?[^/]+\.yaml$/.test(name),
+    );
+    expect(names.length).toBeGreaterThan(60);
+    for (const name of names) {
+      const scenario = textOf(name);
+      expect(draftOf(rewritten(draftOf(scenario), scenario)), name).toEqual(draftOf(scenario));
+      expect(play({ scenario })?.actors.length, name).not.toBe(0);
+    }
+  });
+});
+
+describe("a control", () => {
+  it("deals nodes out to the sites", () => {
+    const { sites } = draftOf(set(set(PAIR, "sites", "3").scenario, "nodes", "5").scenario);
+    expect(sites.map(({ nodes }) => nodes)).toEqual([2, 2, 1]);
+  });
+
+  it("brings back a site that had lost its last node", () => {
+    const three = set(PAIR, "sites", "3").scenario;
+    expect(set(set(three, "nodes", "2").scenario, "sites", "3").scenario).toBe(three);
+  });
+
+  it("names what another architecture has no use for", () => {
+    expect(set(set(PAIR, "guard", "on").scenario, "architecture", "single").dropped).toEqual(["quorum", "fencing"]);
+  });
+
+  it("changes the service of a stack that is played, and no other", () => {
+    const stack = textOf("stack/shop-in-three-zones.yaml");
+    const { scenario } = set(stack, "nodes", "3", "database");
+    expect(play({ scenario, service: "database" }).actors).toHaveLength(3);
+    expect(draftOf(scenario).stack.services.web).toEqual(draftOf(stack).stack.services.web);
+  });
+
+  it("refuses what is wrong, and leaves nothing behind when it is emptied", () => {
+    expect(() => set(PAIR, "takeover", "soon")).toThrow("the input is wrong");
+    expect(set(set(PAIR, "network.loss", "1%").scenario, "network.loss", "").scenario).toBe(PAIR);
+  });
+
+  it("counts the stalls that outlast the time-out as false failovers", () => {
+    const { falseFailovers } = figuresOf(set(PAIR, "stalls", "every 7d").scenario, ROUGH);
+    // Of stalls of mean 3 s, those longer than a detection of 2 to 3 s.
+    const share = 3 * (Math.exp(-2 / 3) - Math.exp(-1));
+    expect(falseFailovers / (365.25 / 7)).toBeCloseTo(share, 1);
+  });
+
+  it("tells the false failovers that a longer time-out saves", () => {
+    const lossy = set(PAIR, "network.loss", "0.5%").scenario;
+    const [three, four] = [lossy, set(lossy, "timeout", "4").scenario].map((text) => figuresOf(text, ROUGH));
+    // One heartbeat is heard, and the next three are lost.
+    expect(three.falseFailovers).toBeCloseTo(YEAR * 0.995 * 0.005 ** 3, 3);
+    expect(difference(three, four)).toContain("3.9 fewer false failovers");
+  });
+});
+
+it("the time line gives a year no more room than a minute, and finds each moment again", () => {
+  const axis = new Axis([[2, 3, 63, YEAR].map((at) => ({ at, what: "fault" }))]);
+  expect(axis.placeOf(3) - axis.placeOf(2)).toBeCloseTo(1);
+  expect(axis.placeOf(YEAR) - axis.placeOf(63)).toBeCloseTo(axis.placeOf(63) - axis.placeOf(3));
+  expect(axis.jumps().map(({ from }) => from)).toEqual([3, 63]);
+  for (const moment of [0, 2.5, 63, 1e6]) expect(axis.momentAt(axis.placeOf(moment))).toBeCloseTo(moment);
+});
