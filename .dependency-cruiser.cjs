@@ -1,134 +1,151 @@
-/** The floors of src/, lowest first; a file may import its own floor and the floors below it. ARCHITECTURE.md says more. */
-const floors = [
-  ["kernel", "It knows no clusters: pass what it needs as numbers, laws or functions."],
-  ["notation", "It turns what a person writes into numbers and laws, and does not know what they are for."],
-  ["cluster", "It is the vocabulary of every design: let the design or the reading call it, not the other way."],
-  ["platforms", "It is what a software does by itself: let the scenario, the study or the plan ask it."],
-  ["architectures", "A design declares laws to the model and does not know how it was described: pass a ClusterSpec."],
-  ["objectives", "What is asked knows no file and no study: take what it judges by as an argument (objective.ts)."],
-  ["scenario", "It turns text into a plant and does not know how the plant is read: return the plant."],
-  ["imports", "It turns the files of other programs into a scenario: what comes of that belongs to src/study."],
-  ["readings", "A reading sees one model: many replications, stopping and merging belong to src/study."],
-  ["figures", "A figure is found in one sample or chain: how many replications, and objectives, belong to src/study."],
-  ["answers", "It says what an answer holds: how that is found belongs to src/study, how it is told to src/report."],
-  ["study", "It returns results as data: tables, charts and words are made from them in src/report."],
-  ["report", "Data in, string out: choosing among candidates belongs to src/planner."],
-  ["planner", "It judges results: files, terminal and flags belong to src/cli, which calls it."],
-  ["library", "It is what src/index.ts offers: terminal, flags and files that a person names belong to src/cli."],
-  ["page", "It runs in a browser, beside src/cli: move what both need into src/api."],
-  ["pool", "It runs tasks in threads and on other machines: flags, and what is said to a person, belong to src/cli."],
+/**
+ * The layers of src/, lowest first, each with advice for an import that points upward. A file may import from its own layer and
+ * from those below it. src/cli is above them all. See ARCHITECTURE.md.
+ */
+const layers = [
+  ["kernel", "Pass in numbers, distributions or functions: the kernel knows nothing about clusters."],
+  ["input", "Return the parsed value: this layer does not know what a value is used for."],
+  ["cluster", "Let the architecture or the solver call the cluster model, not the reverse."],
+  ["platforms", "Let the scenario, the study or the planner call the platform's failover model."],
+  ["architectures", "Pass in a ClusterSpec: an architecture does not know how it was configured."],
+  ["objectives", "Take the metrics to check as an argument (objective.ts): objectives know no files or studies."],
+  ["scenario", "Return the cluster configuration: a scenario does not know how it will be solved."],
+  ["importers", "Return a scenario: evaluating it belongs in src/study."],
+  ["solvers", "Solve one model: replication counts, stopping rules and merging belong in src/study."],
+  ["metrics", "Compute the metric from one sample or chain: replication counts and verdicts belong in src/study."],
+  ["results", "Define only the schema here: src/study computes a result and src/report formats it."],
+  ["study", "Return data: choosing among candidates belongs in src/planner, text and charts in src/report."],
+  ["planner", "Return data: text and charts belong in src/report."],
+  ["exporters", "Take a model and return its text: src/cli writes the file."],
+  ["report", "Take a result and return a string: files, flags and the terminal belong in src/cli."],
+  ["api", "Keep files, flags and the terminal in src/cli: this layer is what src/index.ts exports."],
+  ["web", "Move what the browser and the command line share into src/api."],
+  ["parallel", "Keep flags and messages in src/cli: this layer only runs tasks on threads and other machines."],
 ];
-const cli = "cli";
+const layerNames = [...layers.map(([name]) => name), "cli"];
 
-/** The folders of src/cluster/, lowest first: a file may import its own and those before it. src/cluster/README.md says what each is. */
-const rooms = [
-  ...["detectors", "disruption", "node", "demands", "work", "site", "training", "failover", "repair"],
-  ...[
-    "storage",
-    "maintenance",
-    "pods",
-    "recovery",
-    "replication",
-    "network",
-    "quorum",
-    "fencing",
-    "membership",
-    "drill",
-  ],
+/** The folders of src/cluster/, lowest first. A file may import from its own and from earlier ones. See src/cluster/README.md. */
+const clusterLayers = [
+  "detectors",
+  "disruption",
+  "node",
+  "demands",
+  "work",
+  "site",
+  "training",
+  "failover",
+  "repair",
+  "storage",
+  "maintenance",
+  "pods",
+  "recovery",
+  "replication",
+  "network",
+  "quorum",
+  "fencing",
+  "membership",
+  "faultInjection",
 ];
-/** What looks at a cluster as a whole. */
-const roof = "^src/cluster/((sections|unfold|wiring|model|drillModel)\\.ts$|(story|prism|stack)/)";
-/** Packages that only the bundled command or the page needs: they are inside it, and installed for nobody. */
+/** The modules that assemble or observe a whole cluster. They are above all of its layers. */
+const clusterTop = [
+  ...["sections", "unfold", "wiring", "model", "drillModel"].map((name) => `^src/cluster/${name}\\.ts$`),
+  "^src/cluster/trace/",
+  "^src/cluster/stack/",
+];
+/** Packages that are bundled into the command or the web page, and are therefore not installed for users. */
 const bundled = "node_modules/(@modelcontextprotocol/server|@preact/signals|preact|cli-table3|csv-stringify|yargs)/";
 
-const above = (floor) => [...floors.slice(floors.findIndex(([name]) => name === floor) + 1).map(([name]) => name), cli];
+const index = "^src/index\\.ts$";
+/** One pattern per folder rather than one alternation, so that test/repository/configPaths.test.ts can check each. */
+const folders = (parent, names) => names.map((name) => `^${parent}/${name}/`);
 
 module.exports = {
   forbidden: [
-    ...floors.map(([floor, instead]) => ({
-      name: `${floor}-imports-down-only`,
-      comment: `Why: each floor of src/ is understood and tested without the ones above it. Do: ${instead}`,
+    ...layers.map(([layer, advice], i) => ({
+      name: `${layer}-imports-down-only`,
+      comment: `Why: each layer of src/ can be understood and tested without those above it. Do: ${advice}`,
       severity: "error",
-      from: { path: `^src/${floor}/` },
-      to: { path: `^src/(${above(floor).join("|")}|index\\.ts$)` },
+      from: { path: `^src/${layer}/` },
+      to: { path: [...folders("src", layerNames.slice(i + 1)), index] },
     })),
-    ...rooms.map((room, i) => ({
-      name: `cluster-${room}-imports-down-only`,
+    ...clusterLayers.map((layer, i) => ({
+      name: `cluster-${layer}-imports-down-only`,
       comment:
-        "Why: the parts of a cluster are understood one after another. Do: tell the others by a signal or ask them at a gate " +
-        "(signals.ts), or move what both need into the lower one.",
+        "Why: each mechanism of a cluster can be understood without the later ones. Do: communicate through a signal or a gate " +
+        "(signals.ts), or move the shared code into the lower folder.",
       severity: "error",
-      from: { path: `^src/cluster/${room}/` },
-      to: { path: [roof, ...rooms.slice(i + 1).map((above) => `^src/cluster/${above}/`)] },
+      from: { path: `^src/cluster/${layer}/` },
+      to: { path: [...clusterTop, ...folders("src/cluster", clusterLayers.slice(i + 1))] },
     })),
     {
-      name: "cluster-words-import-types-only",
+      name: "cluster-root-imports-types-only",
       comment:
-        "Why: every part of a cluster speaks in the words of spec.ts, plant.ts, signals.ts… Do: import the type alone, or move the " +
-        "code to the part that it is about.",
+        "Why: every mechanism depends on the shared modules directly under src/cluster. Do: import only the type, or move the " +
+        "code into the mechanism's folder.",
       severity: "error",
-      from: { path: "^src/cluster/[^/]+\\.ts$", pathNot: roof },
+      from: { path: "^src/cluster/[^/]+\\.ts$", pathNot: clusterTop },
       to: { path: "^src/cluster/[^/]+/", dependencyTypesNot: ["type-only"] },
     },
     {
-      name: "every-part-on-a-floor",
-      comment: "Why: a folder without a place escapes the rules above. Do: put it into the list of rooms here.",
+      name: "every-cluster-folder-in-a-layer",
+      comment:
+        "Why: an unlisted folder escapes the layer rules. Do: add it to clusterLayers in .dependency-cruiser.cjs.",
       severity: "error",
       from: {},
-      to: { path: "^src/cluster/[^/]+/", pathNot: [roof, `^src/cluster/(${rooms.join("|")})/`] },
+      to: { path: "^src/cluster/[^/]+/", pathNot: [...clusterTop, ...folders("src/cluster", clusterLayers)] },
     },
     {
-      name: "cli-is-not-the-library",
-      comment: "Why: src/index.ts is what other programs import. Do: let src/cli import the module it means.",
+      name: "cli-does-not-import-index",
+      comment: "Why: src/index.ts is the entry point for other programs. Do: import the defining module directly.",
       severity: "error",
-      from: { path: `^src/${cli}/` },
-      to: { path: "^src/index\\.ts$" },
+      from: { path: "^src/cli/" },
+      to: { path: index },
     },
     {
-      name: "page-stands-beside-the-cli",
-      comment: "Why: the page is published as one file, not as modules. Do: move what both need into src/api.",
+      name: "web-is-not-imported",
+      comment: "Why: the web page is published as one file, not as modules. Do: move the shared code into src/api.",
       severity: "error",
-      from: { path: `^src/(${cli}/|pool/|index\\.ts$)` },
+      from: { path: ["^src/cli/", "^src/parallel/", index] },
       to: { path: "^src/web/" },
     },
     {
       name: "engine-in-the-worker",
       comment:
-        "Why: the page would hold the engine twice, and stand still while it works. Do: add a call to engine/worker.ts.",
+        "Why: the page would bundle the engine twice and freeze while it computes. Do: add a call to src/web/engine/worker.ts.",
       severity: "error",
       from: { path: "^src/web/", pathNot: "^src/web/engine/" },
       to: {
         path: "^src/",
-        pathNot: "^src/(page/(?!engine/)|notation/(units|words)/)",
+        pathNot: ["^src/web/(?!engine/)", "^src/input/units/", "^src/input/format/"],
         dependencyTypesNot: ["type-only"],
       },
     },
     {
-      name: "library-without-the-cli",
-      comment: "Why: programs that import hasim need no terminal. Do: move what both need into src/api.",
+      name: "index-does-not-import-cli",
+      comment: "Why: programs that import hasim have no terminal. Do: move the shared code into src/api.",
       severity: "error",
-      from: { path: "^src/index\\.ts$" },
-      to: { path: `^src/${cli}/` },
+      from: { path: index },
+      to: { path: "^src/cli/" },
     },
     {
-      name: "every-module-on-a-floor",
+      name: "every-module-in-a-layer",
       comment:
-        "Why: a folder without a floor escapes the rules above. Do: put the file on a floor, or add the floor here.",
+        "Why: an unlisted folder escapes the layer rules. Do: move the file into a layer, or add one in .dependency-cruiser.cjs.",
       severity: "error",
       from: {},
-      to: { path: "^src/", pathNot: `^src/(${[...floors.map(([name]) => name), cli].join("|")})/|^src/index\\.ts$` },
+      to: { path: "^src/", pathNot: [...folders("src", layerNames), index] },
     },
     {
       name: "pure-below-the-cli",
       comment:
-        "Why: the same code runs in Node, in a worker and in a browser, and gives the same bytes. Do: take data as an " +
-        "argument; src/cli does the reading and writing (and src/api/catalogue.ts reads the presets of the package).",
+        "Why: the same code runs in Node, in a worker and in a browser, with identical output. Do: take the data as an " +
+        "argument; src/cli does all I/O, except that src/api/catalogue.ts reads the packaged presets.",
       severity: "error",
-      from: { path: "^src/", pathNot: `^src/(${cli}|pool)/|^src/api/catalogue\\.ts$` },
+      from: { path: "^src/", pathNot: ["^src/cli/", "^src/parallel/", "^src/api/catalogue\\.ts$"] },
       to: { dependencyTypes: ["core"] },
     },
     {
-      name: "charts-only-when-asked",
+      name: "vega-is-loaded-lazily",
       comment: "Why: vega takes a third of a second to load. Do: await import(…) where the chart is drawn.",
       severity: "error",
       from: { path: "^src/" },
@@ -136,21 +153,22 @@ module.exports = {
     },
     {
       name: "no-cycles",
-      comment: "Why: modules in a ring cannot be read one by one. Do: move what they share into a module both import.",
+      comment: "Why: modules in a cycle cannot be read one at a time. Do: move what they share into a third module.",
       severity: "error",
       from: {},
       to: { circular: true },
     },
     {
       name: "no-orphans",
-      comment: "Why: a module nothing uses is dead weight. Do: import it or delete it; an entry point is listed here.",
+      comment:
+        "Why: an unused module is dead code. Do: import it, delete it, or list it in this rule as an entry point.",
       severity: "error",
-      from: { orphan: true, path: "^src/", pathNot: ["^src/index\\.ts$", `^src/${cli}/hasim\\.ts$`] },
+      from: { orphan: true, path: "^src/", pathNot: [index, "^src/cli/hasim\\.ts$"] },
       to: {},
     },
     {
       name: "no-unresolvable",
-      comment: "Why: the import fails when it runs. Do: correct the path (it ends in .js) or install the package.",
+      comment: "Why: the import fails at run time. Do: correct the path (it ends in .js) or install the package.",
       severity: "error",
       from: {},
       to: { couldNotResolve: true },
@@ -167,19 +185,19 @@ module.exports = {
       },
     },
     {
-      name: "library-without-what-is-bundled",
+      name: "index-reaches-no-bundled-package",
       comment:
-        "Why: the library is published as modules, and would not load. Do: move what it needs out of the module that imports the package.",
+        "Why: the library is published unbundled and would fail to load. Do: move what it needs out of the module that imports the package.",
       severity: "error",
-      from: { path: "^src/index\\.ts$" },
+      from: { path: index },
       to: { path: bundled, reachable: true },
     },
     {
-      name: "src-stands-alone",
-      comment: "Why: tests and benchmarks are not published. Do: move what both need into src/.",
+      name: "src-is-self-contained",
+      comment: "Why: tests and benchmarks are not published. Do: move the shared code into src/.",
       severity: "error",
       from: { path: "^src/" },
-      to: { path: "^(test|bench)/" },
+      to: { path: ["^test/", "^bench/"] },
     },
   ],
   options: {

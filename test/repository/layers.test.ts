@@ -14,7 +14,7 @@ interface Cruise {
   summary: { violations: { from: string; to: string; rule: { name: string } }[] };
 }
 
-/** What `npm run floors` sees in the folder `src` of a tree. */
+/** What `npm run layers` sees in the folder `src` of a tree. */
 function cruise(tree: string): Cruise {
   const program = join(root, "node_modules/dependency-cruiser/bin/dependency-cruise.mjs");
   const run = spawnSync(process.execPath, [program, "--config", config, "--output-type", "json", "src"], {
@@ -37,42 +37,43 @@ const planted: [rule: string, file: string, text: string][] = [
     `cluster/${room}/up.ts`,
     `export type { A } from "../${i + 1 < rooms.length ? `${rooms[i + 1]}/a` : "model"}.js";`,
   ]),
-  ["cluster-words-import-types-only", "cluster/plant.ts", `export { a } from "./node/a.js";`],
-  ["every-part-on-a-floor", "cluster/strange.ts", `export type { A } from "./elsewhere/a.js";`],
+  ["cluster-root-imports-types-only", "cluster/plant.ts", `export { a } from "./node/a.js";`],
+  ["every-cluster-folder-in-a-layer", "cluster/strange.ts", `export type { A } from "./elsewhere/a.js";`],
   ["kernel-imports-down-only", "kernel/up.ts", `import type { A } from "../cluster/a.js"; export type B = A;`],
-  ["notation-imports-down-only", "notation/up.ts", `import type { A } from "../cluster/a.js"; export type B = A;`],
+  ["input-imports-down-only", "input/up.ts", `import type { A } from "../cluster/a.js"; export type B = A;`],
   ["cluster-imports-down-only", "cluster/up.ts", `export { a } from "../architectures/a.js";`],
   ["platforms-imports-down-only", "platforms/up.ts", `export { a } from "../scenario/a.js";`],
   ["architectures-imports-down-only", "architectures/up.ts", `export { a } from "../scenario/a.js";`],
   ["objectives-imports-down-only", "objectives/up.ts", `export { a } from "../scenario/a.js";`],
-  ["scenario-imports-down-only", "scenario/up.ts", `export { a } from "../readings/a.js";`],
-  ["imports-imports-down-only", "imports/up.ts", `export { a } from "../readings/a.js";`],
-  ["readings-imports-down-only", "readings/up.ts", `export { a } from "../study/a.js";`],
-  ["figures-imports-down-only", "figures/up.ts", `export { a } from "../study/a.js";`],
-  ["answers-imports-down-only", "answers/up.ts", `export { a } from "../study/a.js";`],
-  ["study-imports-down-only", "study/up.ts", `export { a } from "../report/a.js";`],
-  ["report-imports-down-only", "report/up.ts", `export { a } from "../planner/a.js";`],
-  ["planner-imports-down-only", "planner/up.ts", `export const later = () => import("../cli/a.js");`],
-  ["library-imports-down-only", "library/up.ts", `export { a } from "../cli/a.js";`],
-  ["page-imports-down-only", "page/engine/up.ts", `export { a } from "../../cli/a.js";`],
-  ["pool-imports-down-only", "pool/up.ts", `export { a } from "../cli/a.js";`],
-  ["page-stands-beside-the-cli", "cli/page.ts", `export { a } from "../page/view.js";`],
-  ["engine-in-the-worker", "page/view.ts", `export { a } from "../study/a.js";`],
-  ["library-without-the-cli", "index.ts", INDEX],
-  ["library-without-what-is-bundled", "index.ts", INDEX],
-  ["cli-is-not-the-library", "cli/entry.ts", `export { lib } from "../index.js";`],
-  ["every-module-on-a-floor", "cli/strange.ts", `export { a } from "../elsewhere/a.js";`],
+  ["scenario-imports-down-only", "scenario/up.ts", `export { a } from "../solvers/a.js";`],
+  ["importers-imports-down-only", "importers/up.ts", `export { a } from "../solvers/a.js";`],
+  ["solvers-imports-down-only", "solvers/up.ts", `export { a } from "../study/a.js";`],
+  ["metrics-imports-down-only", "metrics/up.ts", `export { a } from "../study/a.js";`],
+  ["results-imports-down-only", "results/up.ts", `export { a } from "../study/a.js";`],
+  ["study-imports-down-only", "study/up.ts", `export { a } from "../planner/a.js";`],
+  ["planner-imports-down-only", "planner/up.ts", `export const later = () => import("../report/a.js");`],
+  ["exporters-imports-down-only", "exporters/up.ts", `export { a } from "../report/a.js";`],
+  ["report-imports-down-only", "report/up.ts", `export { a } from "../api/a.js";`],
+  ["api-imports-down-only", "api/up.ts", `export { a } from "../cli/a.js";`],
+  ["web-imports-down-only", "web/engine/up.ts", `export { a } from "../../cli/a.js";`],
+  ["parallel-imports-down-only", "parallel/up.ts", `export { a } from "../cli/a.js";`],
+  ["web-is-not-imported", "cli/page.ts", `export { a } from "../web/view.js";`],
+  ["engine-in-the-worker", "web/view.ts", `export { a } from "../study/a.js";`],
+  ["index-does-not-import-cli", "index.ts", INDEX],
+  ["index-reaches-no-bundled-package", "index.ts", INDEX],
+  ["cli-does-not-import-index", "cli/entry.ts", `export { lib } from "../index.js";`],
+  ["every-module-in-a-layer", "cli/strange.ts", `export { a } from "../elsewhere/a.js";`],
   [
     "pure-below-the-cli",
-    "readings/files.ts",
+    "solvers/files.ts",
     `import { readFileSync } from "node:fs"; export const read = readFileSync;`,
   ],
-  ["charts-only-when-asked", "report/chart.ts", `import { View } from "vega"; export const view = View;`],
+  ["vega-is-loaded-lazily", "report/chart.ts", `import { View } from "vega"; export const view = View;`],
   ["no-cycles", "study/ring.ts", `import { two } from "./ring2.js"; export const one = () => two;`],
   ["no-orphans", "study/alone.ts", `export const alone = 1;`],
   ["no-unresolvable", "study/missing.ts", `export { gone } from "./gone.js";`],
   ["no-dev-dependencies", "study/dev.ts", `import fc from "fast-check"; export const check = fc;`],
-  ["src-stands-alone", "study/tested.ts", `export { a } from "../../test/a.js";`],
+  ["src-is-self-contained", "study/tested.ts", `export { a } from "../../test/a.js";`],
 ];
 
 const innocent: [file: string, text: string][] = [
@@ -82,12 +83,12 @@ const innocent: [file: string, text: string][] = [
     "platforms",
     "architectures",
     "scenario",
-    "readings",
-    "figures",
+    "solvers",
+    "metrics",
     "study",
     "report",
     "planner",
-    "library",
+    "api",
     "cli",
     "elsewhere",
     "cluster/elsewhere",
@@ -104,7 +105,7 @@ const innocent: [file: string, text: string][] = [
 ];
 
 describe("the floors of src", () => {
-  const tree = mkdtempSync(join(tmpdir(), "hasim-floors-"));
+  const tree = mkdtempSync(join(tmpdir(), "hasim-layers-"));
   afterAll(() => rmSync(tree, { recursive: true, force: true }));
 
   describe("on a tree with one violation of each rule", () => {
