@@ -4,14 +4,19 @@ import { describe, expect, it } from "vitest";
 import { impurities } from "./impurities.js";
 
 const src = resolve(import.meta.dirname, "../../src");
-const pure = readdirSync(src, { recursive: true, encoding: "utf8" })
+const sources = readdirSync(src, { recursive: true, encoding: "utf8" })
   .map((file) => file.replaceAll("\\", "/"))
+  .filter((file) => file.endsWith(".ts"));
+const EXEMPT_PATHS = [
+  "cli/",
   // The presets of the package are read in one place, so that the library has them too.
-  .filter((file) => file.endsWith(".ts") && !file.startsWith("cli/") && file !== "api/catalogue.ts")
+  "api/catalogue.ts",
   // Who does a task goes by the clock, and changes no result: test/parallel sees to that.
-  .filter((file) => !file.startsWith("parallel/"))
+  "parallel/",
   // The page cuts its first, rough figures short by the clock.
-  .filter((file) => file !== "web/engine/worker.ts");
+  "web/engine/worker.ts",
+];
+const pure = sources.filter((file) => !EXEMPT_PATHS.some((path) => file.startsWith(path)));
 
 describe("below the command line nothing depends on the day, the machine or the engine", () => {
   it.each([
@@ -51,6 +56,10 @@ describe("below the command line nothing depends on the day, the machine or the 
     ["packages", 'import { z } from "zod"; import { log } from "../kernel/maths.js";'],
   ])("leaves %s in peace", (_, text) => {
     expect(impurities(text)).toEqual([]);
+  });
+
+  it("exempts only paths that match a file", () => {
+    expect(EXEMPT_PATHS.filter((path) => !sources.some((file) => file.startsWith(path)))).toEqual([]);
   });
 
   it("holds in every file of the floors below src/cli", () => {
