@@ -1,12 +1,11 @@
-# A file server with a second machine in the rack, switched off until it is needed.
+# A file server with a second machine in the rack that stays powered off until it is needed.
 #
-# Teaches the trade of a cold standby: it does not wear and costs no power, but must boot and check its disks before
-# it serves. Expect every failover to take a quarter of an hour instead of half a minute, and most of the year's
-# downtime to be these waits.
-# Try: --standby hot --takeover 30s for what keeping it running would save: seven eighths.
+# A cold standby does not wear and uses no power, but it must boot and check its disks before it can serve. Expect each failover
+# to take 15 minutes instead of 30 seconds, and these waits to make up most of the annual downtime.
+# Try: --standby hot --takeover 30s. Keeping the standby running saves seven eighths of the downtime.
 #
-# Sources: guests boot in 1 to 5 min, a server with firmware checks takes longer; a full file system check 1 to 10 min
-# per terabyte. All assumed. That an idle machine may be found dead when it is switched on is the subject of
+# Sources: virtual machines boot in 1 to 5 min, and a server with firmware checks takes longer; a full file system check takes 1
+# to 10 min per terabyte. All are assumed. For an idle machine that turns out to be broken when it is powered on, see
 # latent-standby.yaml.
 title: Is a standby that is switched off good enough for the file server?
 architecture: active-passive

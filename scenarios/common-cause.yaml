@@ -1,12 +1,12 @@
-# Three nodes of a key-value store, two of which must run, all in one rack.
+# A three-node key-value store that needs two nodes, all in one rack.
 #
-# Teaches that redundancy protects against failures that come one at a time. Two nodes broken at once is a matter of a
-# second a year; the rack that takes all three is a matter of more than an hour. Expect nearly all downtime under the
-# origin commonCause, and see that a fourth or a fifth node changes nothing.
-# Try: --nodes 5 --need 3, or delete commonCause: the nines you then read are those of a cluster that exists on paper.
+# Redundancy only protects against independent failures. Two nodes failing at the same time cost about a second a year; a rack
+# failure, which takes all three, costs more than an hour. Expect nearly all downtime under the cause commonCause. A fourth or
+# fifth node changes nothing.
+# Try: --nodes 5 --need 3. Or delete commonCause, to see the availability that the cluster has only on paper.
 #
-# Sources: about 20 rack failures a year, 40 to 80 machines each, 1 to 6 h to come back, in the first year of a new
-# cluster (Jeff Dean's list). With some 2000 machines, which is assumed, that is 0.4 to 0.8 a year for each rack.
+# Sources: about 20 rack failures in the first year of a new cluster, each affecting 40 to 80 machines for 1 to 6 h (Jeff Dean's
+# list). With an assumed 2000 machines, that is 0.4 to 0.8 failures per rack and year.
 title: How much of the downtime is the rack's?
 architecture: active-active
 nodes: 3

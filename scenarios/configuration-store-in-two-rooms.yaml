@@ -1,9 +1,9 @@
-# A configuration store of three members in two rooms: two here, one there. What does the line between the rooms cost?
+# A three-member configuration store with two members in one room and one in another.
 #
-# Every write needs two of three members, so the lone room can never go on by itself: when the line is cut, it stops; when the
-# room with two members has lost one of them, the line carries the last vote. Compare with all three in one room (leave
-# out network) and with a third room (nodes: 1 in each): the third room is what makes a cut harmless.
-# To expect: no split-brain at all, since two majorities cannot exist, and some downtime in the phase quorumLost.
+# Every write needs two of three members, so the single member can never continue alone: it stops when the link between the rooms
+# fails. When the larger room has lost a member, quorum depends on that link. Compare with all three in one room (remove network)
+# and with three rooms (nodes: 1 in each): only the third room makes a link failure harmless.
+# Expect no split-brain, because two majorities cannot exist, and some downtime in the phase quorumLost.
 title: A configuration store of three members in two rooms
 architecture: quorum
 nodes: 3

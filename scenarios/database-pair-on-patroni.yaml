@@ -1,12 +1,13 @@
-# A PostgreSQL pair under Patroni: is its leader key kept too long for a recovery in half a minute?
+# A PostgreSQL pair managed by Patroni: is the leader key's TTL too long for an RTO of 30 s?
 #
-# Teaches that the platform decides how soon a failure is noticed. With Patroni's defaults the key of a lost primary lives
-# on for 20 to 30 s, a host that does not answer costs two more, and the proxy through which clients come checks twice, 3 s
-# apart; so an RTO of 30 s is missed by more than half of the losses.
-# Detection and takeover come from Patroni's own protocol, distilled for each failure mode; what it has no say in (coverage,
-# the start of a node that was repaired) stays the scenario's, and the notes say so.
-# Expect outages of 23 to 40 s until clients are back, in one of forty until a reboot, and three violations of the RTO a year. Shorter:
-# settings: {ttl: 20s, loopWait: 5s, retryTimeout: 5s, clients: {checkEvery: 1s}}. With --rto-at server the proxy is left out.
+# The platform determines how quickly a failure is detected. With Patroni's defaults, the key of a lost primary expires after 20
+# to 30 s, an unresponsive host adds 2 s, and the clients' proxy checks twice, 3 s apart. More than half of the failures therefore
+# miss an RTO of 30 s.
+# Detection and takeover times are derived from Patroni's protocol for each failure mode. What Patroni does not control (coverage,
+# the start-up of a repaired node) comes from the scenario, and the notes in the output say so.
+# Expect clients to see outages of 23 to 40 s, one in forty to last until a reboot, and three RTO violations a year.
+# Try: settings: {ttl: 20s, loopWait: 5s, retryTimeout: 5s, clients: {checkEvery: 1s}} for shorter outages. --rto-at server
+# excludes the proxy.
 title: Is Patroni's leader key kept too long for a recovery in half a minute?
 architecture: active-passive
 nodes: 2

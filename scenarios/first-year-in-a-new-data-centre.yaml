@@ -1,9 +1,10 @@
-# Three web servers that stand anywhere in a new cluster of 2000 machines, in its first year.
+# Three web servers placed at random in a new cluster of 2000 machines, during its first year.
 #
-# Jeff Dean's list of what goes wrong there in a year: half an overheating, a failed power unit, racks that vanish, are moved, rewired or
-# lose packets, and a network that is maintained, reloaded and fails. It is one line here. Three servers of which one is enough hardly ever
-# fail together by themselves; nearly all of their downtime is on this list, and most of it is heat and the network in front of them.
-# Try: nodes: 6 (what stays is the heat and the network), or kinds by name, {kind: router-failure, every: 1y}, beside first-year.
+# One line enables Jeff Dean's list of first-year failures: 0.5 overheating events, a failed power distribution unit, racks that
+# fail, are moved, are rewired or drop packets, and network maintenance, reloads and failures. One of the three servers is enough,
+# and they almost never fail together independently. Nearly all downtime comes from the list, mostly from overheating and the
+# upstream network.
+# Try: nodes: 6 (overheating and the network remain), or add single kinds next to first-year: {kind: router-failure, every: 1y}.
 title: What does the first year of a data centre do to three servers?
 architecture: active-active
 nodes: 3

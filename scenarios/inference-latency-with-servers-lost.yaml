@@ -1,13 +1,14 @@
-# Eight GPU servers answer 590 requests a second, of the 800 they could, and keep their latency until two are lost.
+# Eight GPU servers handle 590 requests a second out of a capacity of 800. Latency holds until two of them are lost.
 #
-# Teaches that a pool slows down before it fails: each server works on five requests at a time, 50 ms long. With one lost hardly any
-# request waits; with two the others are as good as full, and one in a hundred takes half a second though the service is up.
-# Try: nodes: 9, demand: 500/s (which hides the loss of two), or takes: 100ms.
+# A pool slows down before it fails. Each server processes five requests at a time, each taking 50 ms. With one server lost,
+# almost no request waits. With two lost, the others are nearly saturated and the 99th percentile is half a second, although the
+# service is up.
+# Try: nodes: 9, demand: 500/s (which hides the loss of two servers), or takes: 100ms.
 #
-# Sources: 6.50 failures per 1000 node-days (Meta, arXiv 2410.21680). A replacement loads and warms its model for 30 s to 10 min
-# (assumed), the times of requests are an example.
-# Money: a server of 8 H100 for $300,000, 8 kW of power at $0.10 a kWh and half as much again for cooling, and a rack of 10 kW at $150 per
-# kW and month (all assumed).
+# Sources: 6.50 failures per 1000 node-days (Meta, arXiv 2410.21680). A replacement takes 30 s to 10 min to load and warm up its
+# model (assumed). The request times are an example.
+# Costs (all assumed): $300,000 for a server with 8 H100s, 8 kW of power at $0.10 a kWh plus 50% for cooling, and a 10 kW rack at
+# $150 per kW and month.
 title: What does a lost GPU server do to the latency?
 architecture: active-active
 nodes: 8

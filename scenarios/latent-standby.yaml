@@ -1,12 +1,11 @@
-# A pair whose standby nobody watches: half of its failures stay unseen until the test every three months.
+# A pair with an unmonitored standby: half of the standby's failures stay hidden until the quarterly test.
 #
-# Teaches that a standby is worth what one knows about it. On average an unseen failure lies hidden for a month and a
-# half; when the active server fails meanwhile, the takeover finds the standby dead, and the service waits for a
-# reboot or a repair. Expect one failover in some fifteen to end so, and twice the downtime of a pair whose standby is
-# watched.
-# Try: --standby '{latent: 50%, test: {uniform: [0s, 7d]}}' for a weekly test, or --standby hot for a watched one.
+# A latent failure stays hidden for a month and a half on average. If the active server fails during that time, the takeover finds
+# a dead standby, and the service waits for a reboot or a repair. Expect about one failover in fifteen to end this way, and twice
+# the downtime of a pair with a monitored standby.
+# Try: --standby '{latent: 50%, test: {uniform: [0s, 7d]}}' for a weekly test, or --standby hot for a monitored standby.
 #
-# Sources: the share of failures that stay unseen is assumed; a test every 90 days finds a failure U(0, 90 d) later.
+# Sources: the share of latent failures is assumed; a test every 90 days finds a failure after U(0, 90 d).
 title: What does testing the standby save?
 architecture: active-passive
 nodes: 2

@@ -1,15 +1,15 @@
-# A cluster whose heartbeats cross a lossy line between two rooms: how many missed ones should mean death?
+# Heartbeats cross a lossy link between two rooms: after how many missed heartbeats should a node be declared dead?
 #
-# Of a thousand heartbeats, one a second, the line loses one or two, but many of them in a row: a few times a day it is bad for
-# twenty seconds and loses every other one. A node that is not heard is switched off though it works, and its work moves for
-# nothing. More misses cost a second of detection each, when a node really dies, a few times a year.
-# Try --detection '{heartbeat: {every: 1s, misses: 3}}', and 6, 10, 15 and 25.
-# To expect: with three misses some 900 needless outages and 4 hours of downtime a year, with ten still 15 outages and as much
-# downtime by false suspicion (downtimeByOrigin) as by everything else, from fifteen on next to none, and then each further miss only
-# delays the failovers that are needed. Were each heartbeat lost by itself (loss: 0.15%), three would do: bursts decide, so
-# never judge a timeout by the mean loss alone.
+# Heartbeats are sent once a second. The link loses one or two in a thousand, but in bursts: a few times a day it drops every
+# other one for twenty seconds. A healthy node that is not heard is fenced, which causes an unnecessary failover. Each additional
+# allowed miss adds a second of detection time to the few real failures a year.
+# Try: --detection '{heartbeat: {every: 1s, misses: 3}}', then 6, 10, 15 and 25 misses.
+# Expect about 900 unnecessary outages and 4 hours of downtime a year with three misses. With ten there are still 15 outages, and
+# false suspicion causes as much downtime (downtimeByOrigin) as everything else. From fifteen on there are almost none, and each
+# further miss only delays real failovers. With independent losses (loss: 0.15%) three misses would be enough, so never choose a
+# timeout from the mean loss rate alone.
 #
-# The shape of the losses is assumed. Two lines that fail apart help more than any timeout.
+# The loss pattern is assumed. Two links that fail independently help more than any timeout.
 title: How many missed heartbeats should mean death on a lossy line?
 architecture: active-passive
 nodes: 3

@@ -1,16 +1,16 @@
-# Ten GPU servers answer inference requests; nine carry the load, eight most of it.
+# Ten GPU servers handle inference requests. Nine can carry the full load, and eight most of it.
 #
-# Teaches what GPU servers do to availability: each fails every five months, so in a pool of ten one breaks every two
-# weeks, and one server of reserve is not much. Expect hours of degraded service a year; an outage, with three broken
-# at once, comes once in decades and then lasts a day.
-# Try: --nodes 11, --crews 1 (forty times the downtime: broken servers queue), or the H100 rate below.
+# Each GPU server fails every five months, so a pool of ten loses one every two weeks, and one spare server is a thin margin.
+# Expect hours of degraded service a year. An outage takes three failed servers at once; it happens once in decades and lasts a
+# day.
+# Try: --nodes 11, --crews 1 (forty times the downtime, because failed servers queue for repair), or the H100 rate below.
 #
-# Sources: 6.50 failures per 1000 node-days, servers of 8 A100, cluster RSC-1, and a health check every 5 min (Meta,
-# "Revisiting Reliability in Large-Scale Machine Learning Research Clusters", arXiv 2410.21680). Llama 3's 419
-# unexpected interruptions in 54 days on 2048 servers of 8 H100 are 3.8 (arXiv 2407.21783). Repair times and the time
-# to load and warm a model (30 s to 10 min) are assumed.
-# Money: a server of 8 H100 for $300,000, 8 kW of power at $0.10 a kWh and half as much again for cooling, and a rack of 10 kW at $150 per
-# kW and month (all assumed).
+# Sources: 6.50 failures per 1000 node-days for servers with 8 A100s in cluster RSC-1, and a health check every 5 min (Meta,
+# "Revisiting Reliability in Large-Scale Machine Learning Research Clusters", arXiv 2410.21680). Llama 3 had 419 unexpected
+# interruptions in 54 days on 2048 servers with 8 H100s, or 3.8 per 1000 node-days (arXiv 2407.21783). Repair times and the time
+# to load and warm up a model (30 s to 10 min) are assumed.
+# Costs (all assumed): $300,000 for a server with 8 H100s, 8 kW of power at $0.10 a kWh plus 50% for cooling, and a 10 kW rack at
+# $150 per kW and month.
 title: How many GPU servers does an inference service need?
 architecture: active-active
 nodes: 10

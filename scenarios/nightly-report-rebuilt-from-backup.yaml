@@ -1,13 +1,12 @@
-# A server that writes a report every night. When it is lost, a script builds another from last night's backup.
+# A server writes a report every night. If it is lost, a script rebuilds it from last night's backup.
 #
-# Teaches that with an RTO of two days nobody needs a second server. Expect one loss in some thirty years, half a
-# day's reports to write again, and a rebuild far within 48 h, most of it spent on restoring data and on deciding to
-# start. The backup counts once it is complete, so at worst it is 24 h + 2 h old: an RPO of 24 h would be missed by
-# one loss in twelve, one of 26 h by none.
-# Try: --rpo 24h, or --rto 4h: still met in 97 years of 100, as losses are so rare.
+# An RTO of two days does not need a second server. Expect one loss in about thirty years, half a day of reports to regenerate,
+# and a rebuild well within 48 h, most of it spent on restoring data and on deciding to start. A backup only counts once it is
+# complete, so it is at most 24 h + 2 h old: one loss in twelve would miss an RPO of 24 h, and none an RPO of 26 h.
+# Try: --rpo 24h, or --rto 4h, which is still met in 97% of years because losses are so rare.
 #
-# A crashed operating system is rebooted, not rebuilt. Times of people and machines are assumed; a restore of 1 TB at
-# 100 MB/s takes 3 h.
+# A crashed operating system is rebooted, not rebuilt. The times for people and machines are assumed; restoring 1 TB at 100 MB/s
+# takes 3 h.
 title: Is a rebuild script enough for the nightly report?
 architecture: backup-and-restore
 node:

@@ -1,10 +1,10 @@
-# A report is computed each night on one server and has to be there in the morning.
+# A report is computed every night on one server and must be ready in the morning.
 #
-# Teaches why a night job can do with less than a service: five hours of work have eight hours of time, so that an outage has to last
-# three hours, and at night, to matter. The server has five outages a year, and a report is late once in a century.
-# Try: deadline: 5.25h (once in fifty years), repair: 3d, or every: 1h with takes: 55min.
+# A batch job needs less availability than a service. Five hours of work have an eight-hour window, so an outage matters only if
+# it happens at night and lasts three hours. The server has five outages a year, and the report is late once in a century.
+# Try: deadline: 5.25h (late once in fifty years), repair: 3d, or every: 1h with takes: 55min.
 #
-# Sources: the presets (hasim models); how long the report takes is an example.
+# Sources: the presets (hasim models). The report's run time is an example.
 title: How often is the nightly report late?
 architecture: single
 batch: {every: 1d, takes: 5h, deadline: 8h}

@@ -1,11 +1,11 @@
-# Two servers of last year and two that are past their written-off life share the work; three must run.
+# Two one-year-old servers and two that are past their depreciation period share the load. Three must be up.
 #
-# Teaches that servers of different age are no average server: the old pair fails four times as often, and when one
-# more is lost before the first is mended, one of the two is nearly always an old one. Expect the old pair's hardware
-# to be charged with most of the little downtime there is: three of four run, and two rarely break at once.
-# Try: make all four new, and see what two new servers would buy.
+# Servers of different ages cannot be modelled as one average server. The old pair fails four times as often, so when a second
+# server fails before the first is repaired, one of the two is nearly always old. Expect little downtime, because two servers
+# rarely fail at once, and most of it attributed to the old pair's hardware.
+# Try: make all four servers new, to see what replacing two would gain.
 #
-# Sources: 2 % and 8 % a year are the low and the high end of the preset for server hardware (`hasim models`).
+# Sources: 2% and 8% a year are the low and high ends of the preset for server hardware (`hasim models`).
 title: How much downtime do the two oldest servers cause?
 architecture: active-active
 nodes: 4

@@ -1,10 +1,9 @@
-# One server and nothing else.
+# A single server without redundancy.
 #
-# Teaches what redundancy is measured against. Expect most outages to be short, crashes of the application and of the
-# operating system that end by themselves, and most of the twenty minutes a year to come from the rare broken part:
-# 2.9 % a year, but six hours each time, as somebody has to drive there.
-# Try: --repair-contract next-business-day (over an hour a year), or --arch active-passive for what a second server
-# buys.
+# This is the baseline for every redundant design. Expect most outages to be short application and operating system crashes that
+# recover automatically. Most of the twenty minutes of annual downtime come from rare hardware failures: 2.9% a year, but six
+# hours each, because a technician has to travel to the site.
+# Try: --repair-contract next-business-day (over an hour a year), or --arch active-passive to see what a second server gains.
 title: How much downtime does a single server cause?
 architecture: single
 repairContract: four-hour

@@ -1,14 +1,14 @@
-# Three nodes, and a firewall rule that lets one direction through: node-1 hears the others, and they do not hear it.
+# Three nodes and a firewall rule that blocks one direction: node-1 receives from the others, but they receive nothing from it.
 #
-# What nobody hears is in no group, so node-1 is cut off just as if its cable were pulled, although every port and link shows
-# green and node-1 sees the others well. With a quorum and fencing the others switch it off and take over: about a minute
-# of downtime when it happens, and none while the rule stays. The second fault is a route that comes up wrong between
-# node-2 and node-3 alone, while both reach node-1 (a bridge): the pair that still includes node-1 has two of three votes.
-# To expect: no split-brain, and a seventh of four minutes of downtime a year by partitions. Without quorum and fencing (leave
-# both out) the same faults leave two nodes writing side by side once a year, for hours, until somebody finds the rule.
+# A node that nobody hears belongs to no group, so node-1 is isolated as if its cable were pulled, although all ports and links
+# look healthy. With quorum and fencing, the others fence it and take over: about a minute of downtime when the fault starts, and
+# none while the rule stays. The second fault is a partial partition: a bad route separates node-2 from node-3 while both reach
+# node-1 (a bridge). The pair that includes node-1 has two of three votes.
+# Expect no split-brain, and partitions to cause a seventh of the four minutes of annual downtime. Without quorum and fencing
+# (remove both), the same faults leave two nodes writing once a year, for hours, until someone finds the rule.
 #
-# How often such faults come is assumed: studies of them (Alquraan et al., OSDI 2018; Alfatafta et al., OSDI 2020) count what
-# they did to software, which was mostly loss of data, not how many there are.
+# The fault rates are assumed. Studies of such faults (Alquraan et al., OSDI 2018; Alfatafta et al., OSDI 2020) report their
+# effects on software, mostly data loss, but not their frequency.
 title: What does a one-way firewall fault cost three nodes?
 architecture: active-passive
 nodes: 3

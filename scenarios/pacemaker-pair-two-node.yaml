@@ -1,15 +1,15 @@
-# A database pair on Pacemaker and Corosync, the way most pairs are built: two_node and a fence device in each server.
+# A database pair on Pacemaker and Corosync in the usual setup: two_node, and a fence device in each server.
 #
-# Teaches what two_node is: each node alone has quorum, so a cut line between them makes both of them shoot, and the one that
-# serves has a head start of 15 s (priority-fencing-delay). It trades the third vote for fencing that must work: where the fence
-# device shares the power of its server (failsWith: hardware), a dead server cannot be shot and a person has to confirm it.
-# two_node implies wait_for_all: after both were off, the first one back waits for the other one.
-# To expect: no split-brain; most downtime waits for that person (manualRecovery).
-# Try: without failsWith, for a power switch outside the servers; without fencing, for two writers at every cut of the line;
-# quorum: {policy: votequorum, device: {algorithm: ffsplit, kind: cloud}} and fencing, for a third vote elsewhere.
+# With two_node, each node has quorum on its own. When the link between them fails, both try to fence the other, and the active
+# node has a head start of 15 s (priority-fencing-delay). This replaces the third vote with fencing that must work: if the fence
+# device shares its server's power (failsWith: hardware), a dead server cannot be fenced and an operator has to confirm that it is
+# off. two_node implies wait_for_all: after both nodes were down, the first one to return waits for the other.
+# Expect no split-brain, and most downtime spent waiting for the operator (manualRecovery).
+# Try: remove failsWith, for an external power switch; remove fencing, which gives two writers at every link failure; or keep
+# fencing and add a third vote with quorum: {policy: votequorum, device: {algorithm: ffsplit, kind: cloud}}.
 #
-# Sources: votequorum(5) of corosync 3.1; Pacemaker Explained, priority-fencing-delay; 3 s token and 3.6 s consensus as in
-# corosync.conf(5), a little more until Pacemaker acts.
+# Sources: votequorum(5) of corosync 3.1; Pacemaker Explained, priority-fencing-delay; a token timeout of 3 s and a consensus
+# timeout of 3.6 s as in corosync.conf(5), plus a short delay until Pacemaker acts.
 title: How long is a two-node Pacemaker pair down in a year?
 architecture: active-passive
 nodes: 2

@@ -1,12 +1,12 @@
-# A payment gateway on a pair of good servers: two power supplies, two network ports, mirrored disks each.
+# A payment gateway on a pair of servers, each with two power supplies, two network ports and mirrored disks.
 #
-# Teaches what redundancy inside a server is worth. Each of these parts fails about as often as the mainboard, yet
-# expect the mainboard to be the only hardware in the list of causes: the doubled parts stop a server only when the
-# second fails within the day before the first is replaced. What remains is mostly software.
-# Try: set `count: 1` for the power supplies and compare downtime by origin.
+# Each of these components fails about as often as the mainboard, yet expect the mainboard to be the only hardware among the
+# causes of downtime. A redundant component stops a server only if its partner fails during the day it takes to replace it. The
+# remaining downtime is mostly software.
+# Try: set `count: 1` for the power supplies and compare the downtime by cause.
 #
-# Sources: disks 1.57 % a year (Backblaze Drive Stats 2024). Power supplies 1 to 2 %, network ports and mainboards 0.5
-# to 1 % a year are planning figures, assumed. Both power supplies on one feed would share its outages: not modelled.
+# Sources: disks fail at 1.57% a year (Backblaze Drive Stats 2024). The annual rates for power supplies (1 to 2%) and for network
+# ports and mainboards (0.5 to 1%) are assumed planning figures. Outages of a power feed shared by both supplies are not modelled.
 title: What do doubled parts inside the servers of a payment gateway buy?
 architecture: active-passive
 nodes: 2

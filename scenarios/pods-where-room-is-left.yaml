@@ -1,10 +1,10 @@
-# Twelve replicas on four Kubernetes nodes with room for four each. What does the loss of a node cost?
+# Twelve replicas on four Kubernetes nodes, each with capacity for four. What does the loss of a node cost?
 #
-# Teaches two clocks of Kubernetes. After 40 to 55 s the endpoints of a lost node leave, and the other replicas get its requests: until
-# then those sent to it are lost. After five minutes more its pods start where room is left, and they stay there: the node that comes
-# back then is empty, so that from then on a loss takes four replicas of twelve, not three. Expect a third of the requests lost for less
-# than a minute, three times a year, and no outage as long as eight replicas are enough.
-# Try: need: 9, which survives the first loss of a node and no other.
+# Two Kubernetes timeouts matter. After 40 to 55 s the lost node's endpoints are removed; until then, requests sent to it fail.
+# Five minutes later its pods are rescheduled onto nodes with free capacity, and they stay there. The recovered node comes back
+# empty, so from then on a node failure takes four of twelve replicas instead of three. Expect a third of the requests to fail for
+# less than a minute, three times a year, and no outage as long as eight replicas are enough.
+# Try: need: 9, which survives only the first node failure.
 title: What does the loss of a node cost where its pods find room elsewhere?
 architecture: orchestrated
 nodes: 4

@@ -1,10 +1,11 @@
-# A shop in one region, with a copy in another that lags by a second. What does a lost region cost in data?
+# A shop in one region, with a replica in another that lags by a second. How much data is lost with the region?
 #
-# Nearly always that second. But the line between the regions is cut too, for half a day once in nine months, and half of it is free to
-# catch up with: for a whole day after the cut began the copy is behind, by up to twelve hours. One lost region in 260 meets such a
-# day, and loses hours of orders. The mean loss is therefore not a second but minutes, and a promise of "one second" has an
-# exception that is worth a sentence in the plan.
-# Try: `line: {used: 90%}`, a line with little room to catch up; mode: sync, which then stands still at each cut until it goes on alone.
+# Nearly always that one second. But the link between the regions also fails, for half a day every nine months, and only half of
+# its bandwidth is free for catching up. For a full day after the link fails, the replica lags by up to twelve hours. One region
+# failure in 260 falls on such a day and loses hours of orders. The mean data loss is therefore minutes, not a second, and a
+# recovery plan that promises one second should mention this exception.
+# Try: `line: {used: 90%}`, which leaves little bandwidth for catching up; or mode: sync, which blocks writes at each link failure
+# until the primary continues alone.
 title: What does a cut line cost when the region is lost?
 architecture: warm-standby
 nodes: 4

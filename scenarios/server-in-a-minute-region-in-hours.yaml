@@ -1,12 +1,14 @@
-# A booking service in two regions, held to one time for a lost server and to another one for a lost region.
+# A booking service in two regions, with one RTO for a server failure and another for a region failure.
 #
-# Teaches that one recovery time for everything is either too dear or worth nothing: a server that dies is replaced beside it within a
-# minute, and nobody could have the other region serve so soon, nor needs to. Each class of disruption is judged by itself, with the copy
-# that is left of the data: after a lost region the other one's, which lags, after a deletion last night's backup. What is not stated
-# (a rack, a room) is out of scope, and the answer says so.
-# Try: --compliance 90%, by disruptions and not by years: half of the deletions lose too much. Or --rto zone=5min: undecided, as no zone fails here.
+# A single RTO for all failures is either too expensive or meaningless. A failed server is replaced locally within a minute; the
+# other region cannot take over that quickly and does not need to. Each disruption class is assessed separately, with the copy of
+# the data that survives it: the lagging replica after a region failure, last night's backup after a deletion. Classes without an
+# objective (rack, room) are out of scope, and the output says so.
+# Try: --compliance 90%, which counts disruptions instead of years: half of the deletions lose too much data. Or --rto zone=5min,
+# which is undecided because no zone fails in this scenario.
 #
-# Sources: servers, regions, detection and the steps of the recovery are assumed, and written out so that the expected figures follow.
+# Sources: servers, regions, detection and recovery steps are assumed, and are spelled out so that the expected figures can be
+# derived.
 title: Is a lost server back within a minute, and a lost region within four hours?
 architecture: warm-standby
 nodes: 4

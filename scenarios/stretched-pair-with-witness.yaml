@@ -1,10 +1,10 @@
-# A database pair stretched over two sites, with a witness at a third one.
+# A database pair stretched over two sites, with a witness at a third site.
 #
-# Teaches what the third site is for, and what it is not for. When the site of the primary is lost, standby and witness are two votes of
-# three, and the standby takes over in seconds. When the witness's site is lost nothing happens, as the pair still agrees: it may be
-# a small and cheap place, down ten times as often as the others. Only when a site and the witness are out at once does a healthy node
-# stand still, and there is no automatic way out of that: of one vote in three nobody can tell whether the others live.
-# Try: `in: west`, where the loss of one site takes two votes: hasim warns, and the downtime is that site's repair.
+# When the primary's site is lost, the standby and the witness have two of three votes, and the standby takes over in seconds.
+# When the witness's site is lost, the pair still has quorum, so that site can be small, cheap and down ten times as often as the
+# others. A healthy node stops only when one site and the witness are down together. That case cannot be resolved automatically,
+# because a node with one vote of three cannot tell whether the others are running.
+# Try: `in: west`, so that one site holds two votes. hasim warns about it, and the outage lasts until that site is repaired.
 title: What does a witness at a third site save?
 architecture: active-passive
 nodes: 2

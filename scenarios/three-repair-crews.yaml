@@ -1,13 +1,12 @@
 # Thirty-six production lines, each run by an industrial PC, with four spare PCs on a shelf and three technicians.
 #
-# Teaches that spares and crews buy the same thing. A PC lives four months in the dust and takes three days to mend,
-# so one technician is busy all the time and never catches up; with two the queue is short, with three there is hardly
-# one. Expect a line to lose about an hour a year to swaps of twenty minutes and as much on the days when more than
-# four PCs are broken. "Down" here means that any of the 36 lines stands still, which is often: the figures per
-# service are those of one line.
-# Try: --crews 2 (more than twice as long), --crews 1 (days instead of hours), or --nodes 38 --spares 2.
+# Spares and repair crews can substitute for each other. In the dusty plant a PC fails every four months and takes three days to
+# repair. One technician never catches up; with two the repair queue is short, and with three it is almost empty. Expect each line
+# to lose about an hour a year to twenty-minute swaps, and as much again on days when more than four PCs are broken. "Down" means
+# here that any of the 36 lines is stopped, which is common; the per-service figures describe one line.
+# Try: --crews 2 (more than twice the downtime), --crews 1 (days instead of hours), or --nodes 38 --spares 2.
 #
-# Lives and repairs are assumed; put your own maintenance log here.
+# Lifetimes and repair times are assumed; replace them with figures from your own maintenance log.
 title: How many technicians do 36 production lines with 4 spare PCs need?
 architecture: n+m
 nodes: 40

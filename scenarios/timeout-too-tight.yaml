@@ -1,7 +1,8 @@
-# Each machine of a keepalived pair stands still for 5 s once a week. Is a timeout of three advertisements too tight?
+# Each machine of a keepalived pair stalls for 5 s once a week. Is a timeout of three advertisements too short?
 #
-# At one advertisement a second every stall of the master is a failover, and one failover in forty does not work: the service is then down
-# until the old master has rejoined. At one in 3 s all stalls are ridden out; beyond that, real failures are only found later.
+# With one advertisement a second, every stall of the master causes a failover. One failover in forty fails, and the service is
+# then down until the old master rejoins. With one advertisement every 3 s, no stall causes a failover; longer intervals only
+# delay the detection of real failures.
 # Try: hasim sweep with --vary advert=1s,3s,10s,30s, and again with --coverage 100%.
 title: Stalls of 5 s once a week - is the timeout of keepalived too tight?
 architecture: active-passive

@@ -1,16 +1,17 @@
-# A model is trained on 16 384 GPUs for 54 days, and something stops it every three hours.
+# A model is trained on 16,384 GPUs for 54 days and is interrupted every three hours.
 #
-# Teaches what counts for such a job: not nines, but how much of the time is training that lasts. Each of 2 048 servers is interrupted
-# once in eight months, and any of them stops all. What an interruption costs is the work since the last checkpoint, the time until it is
-# noticed, and the time to begin again. Expect eight or nine interruptions a day and more than 90 % effective time.
-# Try: checkpoints with every: 1h (which loses a fifth of the time), restart: 15min, or spares: 0 (each broken server stops all for hours).
+# What matters for such a job is effective training time, not availability. Each of the 2,048 servers is interrupted once in eight
+# months, and any one of them stops the whole job. An interruption costs the work since the last checkpoint, the detection time
+# and the restart time. Expect eight or nine interruptions a day and more than 90% effective time.
+# Try: checkpoints with every: 1h (which loses a fifth of the time), restart: 15min, or spares: 0 (each broken server stops the
+# job for hours).
 #
-# Sources: interruptions of Llama 3 in 54 days, 419 unexpected and 47 planned (arXiv 2407.21783, table 5): GPU 148, its memory 72,
-# SRAM 19 and system processor 17; switches and cables 35; CPU 2; others 126. How long one server
-# goes without each is 54 d · 2 048 over its count.
-# The paper says that more than 90 % were effective. Detection, restart, repair and checkpoints are assumed.
-# Money: a server of 8 H100 for $300,000, 8 kW of power at $0.10 a kWh and half as much again for cooling, and a rack of 10 kW at $150 per
-# kW and month (all assumed).
+# Sources: Llama 3 had 419 unexpected and 47 planned interruptions in 54 days (arXiv 2407.21783, table 5): GPU 148, GPU memory 72,
+# SRAM 19, GPU system processor 17, switches and cables 35, CPU 2, others 126. A server's MTBF for each cause is 54 d · 2,048
+# divided by the count. The paper reports more than 90% effective time. Detection, restart, repair and checkpoint times are
+# assumed.
+# Costs (all assumed): $300,000 for a server with 8 H100s, 8 kW of power at $0.10 a kWh plus 50% for cooling, and a 10 kW rack at
+# $150 per kW and month.
 title: How much of 54 days on 16 384 GPUs is training?
 architecture: training
 nodes: 2068

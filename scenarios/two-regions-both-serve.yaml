@@ -1,9 +1,11 @@
-# A shop in two regions that both take orders: what does the loss of one cost?
+# A shop that takes orders in two regions: what does the loss of one region cost?
 #
-# Either region carries the demand alone. One is lost once in ten years for five hours; nobody has to decide anything, as the other one
-# goes on, so the shop is down only when both are gone. What one region had not yet sent to the other is lost with it: five seconds on
-# average, more than half a minute once in four hundred times. A pair of regions of which one waits would be down for the declaration.
-# Try: architecture: hot-standby; replication: {mode: sync}, which loses nothing and stops for as long as a lost region is not given up.
+# Either region can carry the full demand. A region is lost once in ten years for five hours. The other keeps serving without any
+# manual decision, so the shop is down only when both are lost. Writes that were not yet replicated are lost: five seconds on
+# average, and more than 30 seconds one time in four hundred. With a standby region, the shop would be down until the disaster is
+# declared.
+# Try: architecture: hot-standby; or replication: {mode: sync}, which loses nothing but blocks writes until the lost region is
+# given up.
 title: What does the loss of a region cost when both serve?
 architecture: multi-site
 nodes: 4

@@ -1,12 +1,13 @@
-# A shop's servers in one region; in another its data is kept up to date, and the servers there are off.
+# A shop runs in one region. A second region holds an up-to-date copy of its data, with the servers powered off.
 #
-# Teaches that disaster recovery is mostly people and waiting: of the hour and a half that a lost region costs, the servers'
-# start is the smaller part. And that it is no high availability: a server that fails is replaced in its own region, in a minute.
-# Look at `promise` and at the share of outages within the RTO, not at the mean.
-# Try: --arch warm-standby, or recovery.declare: {lognormal: {mean: 10min, sigma: 0.5}}, a person on duty who may decide.
+# Disaster recovery time is mostly human decisions and waiting: starting the servers is the smaller part of the 90 minutes that a
+# region failure costs. Disaster recovery is also separate from high availability: a failed server is replaced within its own
+# region in a minute. Look at `promise` and at the share of outages within the RTO, not at the mean.
+# Try: --arch warm-standby, or recovery.declare: {lognormal: {mean: 10min, sigma: 0.5}} for an on-call engineer with the authority
+# to decide.
 #
-# Sources: the regions' figures are of public post-mortems, and assumed; times of the recovery as in models/recovery.yaml. The recovery
-# is tested every quarter.
+# Sources: the region figures are assumptions based on public post-mortems; recovery times are those of models/recovery.yaml. The
+# recovery is tested every quarter.
 title: How long is the shop gone when its region is?
 architecture: pilot-light
 nodes: 6

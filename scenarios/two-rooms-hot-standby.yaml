@@ -1,10 +1,11 @@
-# Two rooms with the same servers in each; the second takes over by itself, because a third place sees both.
+# Two rooms with identical servers. The second takes over automatically, because a third site monitors both.
 #
-# Teaches what a third place is for: of two rooms alone, each sees the other one gone when the line between them is cut, so that an
-# automatic takeover would sooner or later have both serve; hasim refuses it without `thirdSite`. With it, a lost room costs minutes.
-# Try: without `thirdSite` and `declare`, a person decides: the same outage lasts an hour.
+# When the link between two rooms fails, each sees the other as lost, so automatic takeover would eventually cause split-brain.
+# hasim therefore rejects it without `thirdSite`. With a third site, the loss of a room costs minutes.
+# Try: remove `thirdSite` and `declare`, so that an operator decides. The same outage then lasts an hour.
 #
-# Sources: rooms overheat as in Jeff Dean's list of a cluster's first year (models/sites.yaml); the steps as in models/recovery.yaml.
+# Sources: rooms overheat at the rate in Jeff Dean's list for a cluster's first year (models/sites.yaml); the steps are those of
+# models/recovery.yaml.
 title: What does a lost room cost when the other one takes over by itself?
 architecture: hot-standby
 nodes: 6

@@ -1,10 +1,10 @@
-# A second site that runs small and has yesterday's data: eight terabytes are restored there before it may serve.
+# A scaled-down second site has yesterday's backup. Eight terabytes must be restored there before it can serve.
 #
-# Teaches that the copy decides the recovery time: 8 TB at 200 MB/s are 11.1 h, whatever the servers do, and no person who decides
-# faster changes that. Expect recoveries of about half a day after the loss of the main site.
-# Try: without the step `restore`, as if the data were replicated; the lag (`recovery.lag`) is then what is lost.
+# The restore determines the recovery time: 8 TB at 200 MB/s take 11.1 h, however fast the servers start or people decide. Expect
+# recovery to take about half a day after the loss of the main site.
+# Try: remove the step `restore`, as if the data were replicated. The data loss is then the replication lag (`recovery.lag`).
 #
-# Sources: the amount and the rate are the question's; declaring, redirecting and verifying as in models/recovery.yaml.
+# Sources: the data size and restore rate are given; the times to declare, redirect and verify are those of models/recovery.yaml.
 title: How long does it take to serve eight terabytes from the other site?
 architecture: warm-standby
 nodes: 4

@@ -1,13 +1,13 @@
-# Four web servers behind a load balancer; three carry the peak, two carry three quarters of it.
+# Four web servers behind a load balancer. Three can carry the peak load, and two three quarters of it.
 #
-# Teaches that with every server at work a failure hardly stops the service: it loses a share of the requests for the
-# few seconds until the balancer has noticed. Expect no outage in all the years simulated, so that only a bound can be
-# given, and look at `served` and `degraded` instead.
-# Try: --nodes 3: a failure then leaves three quarters of the capacity, and hours of repair count as degraded.
+# When every server is active, a failure rarely stops the service: a share of the requests fails for the few seconds until the
+# load balancer detects it. Expect no outage in any simulated year, so the result is only an upper bound. Look at `served` and
+# `degraded` instead.
+# Try: --nodes 3. A failure then leaves three quarters of the capacity, and the hours of repair count as degraded.
 #
-# Sources: the balancer checks every 2 s and drops a server after 3 failed checks, HAProxy's defaults (`inter 2000
-# fall 3`): a refused connection is noticed after 4 to 6 s. No takeover moves anything; a server that comes back must
-# pass its checks and warm its cache (assumed: half a minute). The balancer itself is not modelled.
+# Sources: with HAProxy's defaults (`inter 2000 fall 3`) the load balancer checks every 2 s and removes a server after 3 failed
+# checks, so a refused connection is detected after 4 to 6 s. There is no takeover. A recovered server must pass its checks and
+# warm its cache (assumed: 30 s). The load balancer itself is not modelled.
 title: Do four web servers carry 4000 requests a second when one fails?
 architecture: active-active
 nodes: 4

@@ -1,9 +1,10 @@
-# What does a minute of downtime cost a shop? Counted from orders, staff and its season, instead of taken from a survey.
+# The cost of a minute of downtime for a shop, calculated from its orders, staff and peak season instead of taken from a survey.
 #
-# Teaches that an answer in money needs no guess: each part is something the shop knows. Of the orders that cannot be placed six in ten come
-# later; a support desk answers instead of selling; and from October to December every minute costs more, which counts with its share of
-# the year, since outages come at any time. Staff at $45/h cost that while they work, 40 hours a week. Together $44 a minute: far from the thousands that surveys tell of large firms.
-# Try: --downtime-cost '$5600/min' to see what such a survey would make you buy, or hasim plan with the same block.
+# Every input is a figure that the shop knows. Six in ten blocked orders are placed later, and the support desk handles complaints
+# instead of selling. From October to December each minute costs more; this is weighted by its share of the year, because outages
+# happen at any time. Staff cost $45/h during their 40 working hours a week. The total is $44 a minute, far below the thousands
+# that surveys of large firms report.
+# Try: --downtime-cost '$5600/min' to see what such a survey would justify buying, or hasim plan with the same block.
 title: What does a minute of downtime cost a shop?
 architecture: active-passive
 repairContract: four-hour

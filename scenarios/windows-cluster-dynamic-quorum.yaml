@@ -1,14 +1,15 @@
-# Four nodes of a Windows failover cluster in two rooms with a cloud witness, the usual way to stretch one.
+# A four-node Windows failover cluster stretched over two rooms in the usual way, with a cloud witness.
 #
-# Teaches dynamic quorum: votes follow the members, and the witness votes only while that makes the votes odd. A cluster that
-# loses its nodes one by one, with time to count anew, goes on with the last one; two at once are survived only with a majority.
-# To expect: a room lost or cut off costs what the takeover takes, and hardly any downtime waits for quorum. Next to never two
-# writers, though nothing fences: a node without quorum ends its cluster service within a second (assumed), sooner than another
-# starts.
-# Try: without witness (at an even number one node has no vote, and whether the other room goes on is a coin); policy: majority,
-# which needs three of five votes whatever was lost before; a third room.
+# With dynamic quorum, votes follow the current membership, and the witness votes only when that makes the total odd. A cluster
+# that loses its nodes one at a time, with time to recount in between, keeps running on the last one. It survives the loss of two
+# at once only if a majority remains.
+# Expect a lost or isolated room to cost only the takeover time, and almost no downtime waiting for quorum. Split-brain is very
+# rare even without fencing: a node without quorum stops its cluster service within a second (assumed), before another one starts.
+# Try: remove witness (with an even number of nodes one has no vote, and it is a coin toss whether the other room continues);
+# policy: majority, which needs three of five votes regardless of earlier losses; or a third room.
 #
-# Sources: Microsoft, "Understanding cluster and pool quorum"; same-subnet heartbeats every second, 10 missed, since 2016.
+# Sources: Microsoft, "Understanding cluster and pool quorum". Since 2016, same-subnet heartbeats are sent every second and 10 may
+# be missed.
 title: What do two rooms and a cloud witness give a four-node Windows cluster?
 architecture: n+m
 nodes: 4

@@ -1,9 +1,9 @@
-# Five services on six servers, one of them a hot spare: the problem on which hasim's speed is measured.
+# Five services on six servers, one of them a hot spare: the main benchmark of hasim's speed.
 #
-# Every server fails once in 4380 h on average, the spare too. A failure is declared 3 to 4 s later (a beat every
-# second, the last one up to a second ago), a takeover takes 30 s on average and its target may fail meanwhile, one
-# crew repairs in 8 h, and a repaired server becomes the spare. Down means that fewer than five services run: about
-# 1.1e-4 of the time. One replication is ten years of 365 days; bench/ has the same in C++.
+# Every server, including the spare, has an MTBF of 4380 h. A failure is detected after 3 to 4 s (one heartbeat a second, the last
+# one up to a second earlier). A takeover takes 30 s on average, and its target may fail meanwhile. One crew repairs a server in
+# 8 h, and a repaired server becomes the spare. The system is down when fewer than five services run, about 1.1e-4 of the time.
+# One replication is ten years of 365 days. bench/ has the same model in C++.
 title: Five services and a hot spare (problem B of the speed tests)
 architecture: n+1
 nodes: 6

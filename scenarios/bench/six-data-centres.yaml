@@ -1,6 +1,6 @@
-# Six data centres, of which some fail often and briefly and others seldom and for long: which of them, how many, and how?
+# Six data centres, some with frequent short outages and some with rare long ones: which to use, how many, and in which architecture?
 #
-# A question with more than five hundred answers, for `npm run bench:plan`.
+# A planning problem with more than five hundred candidates, used by `npm run bench:plan`.
 title: Which of six data centres, and how?
 sites:
   - {name: north, kind: site, nodes: 1, life: 20y, repair: {exponential: 3d}}

@@ -1,6 +1,6 @@
-# The ten services of a shop on thirty servers in three zones: a stack as people write it.
+# A realistic stack: the ten services of a shop on thirty servers in three zones.
 #
-# Speed is measured on it: ten years, what users see known to 5 %, in 10 s on one core.
+# A speed benchmark: ten years, with user-facing downtime estimated to within 5%, in 10 s on one core.
 title: A shop of ten services on thirty servers
 stack:
   usersSee: shop

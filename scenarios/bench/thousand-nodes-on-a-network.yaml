@@ -1,6 +1,6 @@
-# A thousand servers and one spare, which find out by themselves whom they reach and who may go on.
+# A thousand servers and one spare, each of which tracks which nodes it can reach and whether it has quorum.
 #
-# Speed is measured on it: what a node does must not cost a look at all others, as long as these are in touch.
+# A speed benchmark: while the other nodes are connected, the cost of one node's event must not grow with their number.
 title: A thousand servers that judge by what they see of one another
 architecture: n+1
 nodes: 1001

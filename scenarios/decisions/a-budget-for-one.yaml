@@ -1,6 +1,6 @@
-# The twin of what-a-budget-buys.yaml with one input changed: there is money for no second server.
+# Variant of what-a-budget-buys.yaml with one input changed: the budget does not cover a second server.
 #
-# Teaches that the advice is also the best for the budget where that buys nothing better.
+# When the budget buys nothing better, the recommendation is also the best design for the budget.
 title: What is the most that a small budget buys?
 state: stateless
 node: {failures: {hardware: {life: {exponential: 1y}}}}

@@ -1,6 +1,6 @@
-# The twin of a-short-queue.yaml with one input changed: 99 of 100 requests are to be answered within 40 ms.
+# Variant of a-short-queue.yaml with one input changed: 99% of requests must be answered within 40 ms.
 #
-# Teaches that a second server is worth more than half the queue: with two nothing waits to speak of.
+# A second server does more than halve the queue: with two, almost no request waits.
 title: And if it has to be a little quicker?
 state: stateless
 node: {failures: {hardware: {life: {exponential: 1y}}}}

@@ -1,8 +1,8 @@
-# A pair of servers runs analytics that may be away for two days. Was it the wrong thing to buy, and what now?
+# An existing pair runs analytics that may be down for two days. Was it the wrong purchase, and what should change?
 #
-# Teaches that what to buy and what to change are two questions. Bought anew, a server and a rebuild script would do and cost less; the
-# pair that is there does what is asked too, so the least change is to check its safeguards.
-# Its twin: a-server-that-is-there.yaml.
+# What to buy and what to change are separate questions. For a new system, one server and a rebuild script would be enough and
+# cost less. The existing pair also meets the objectives, so the smallest change is to check its safeguards.
+# Variant: a-server-that-is-there.yaml.
 title: What should become of the pair that we have?
 needs:
   objectives: {rto: 48h}

@@ -1,6 +1,7 @@
-# The twin of a-second-site-that-waits.yaml with one input changed: five minutes are allowed.
+# Variant of a-second-site-that-waits.yaml with one input changed: the RTO is five minutes.
 #
-# Starting the servers of a site that waits takes half an hour, however soon somebody decides. So the dearer design is needed.
+# Starting the servers of a standby site takes half an hour, however quickly someone decides, so the more expensive design is
+# needed.
 title: Should the portal's second region serve, or wait, if it has five minutes?
 needs:
   services: [{name: portal, kind: stateless}]

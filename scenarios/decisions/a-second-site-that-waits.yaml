@@ -1,8 +1,9 @@
-# A portal without data of its own, which has four hours to be back after the loss of a region.
+# A stateless portal must be back within four hours of a region failure.
 #
-# Teaches that a second site which serves is dearer than one which waits. Both take two servers (2 × $5160), a line ($3600) and two load
-# balancers ($4000). One that waits adds cluster software ($1400) and 60 hours of work, $25320 in all; one that serves 80 hours, $25920.
-# Its twin: a-second-site-that-serves.yaml.
+# An active second site costs more than a standby site. Both need two servers (2 × $5160), a link ($3600) and two load balancers
+# ($4000). A standby site adds cluster software ($1400) and 60 hours of work, for a total of $25320; an active site adds 80 hours,
+# for $25920.
+# Variant: a-second-site-that-serves.yaml.
 title: Should the portal's second region serve, or wait?
 needs:
   services: [{name: portal, kind: stateless}]

@@ -1,6 +1,6 @@
-# The twin of a-pair-that-is-there.yaml with one input changed: there is a single server without a backup.
+# Variant of a-pair-that-is-there.yaml with one input changed: the existing system is a single server without a backup.
 #
-# Teaches that what is missing is named: a backup, and a procedure to rebuild from it. No second server is needed for a recovery within two days.
+# The plan names what is missing: a backup and a procedure to rebuild from it. Recovery within two days needs no second server.
 title: What does our server lack?
 needs:
   objectives: {rto: 48h}

@@ -1,8 +1,8 @@
-# One server answers 900 requests a second of the 1000 that it could. 99 of 100 are to be answered within 50 ms.
+# One server handles 900 requests a second out of a capacity of 1000. 99% must be answered within 50 ms.
 #
-# Teaches that requests wait long before a server is full, and that this has a formula: with one that works on one at a time 99 of 100
-# are answered within ln(100)/(1000/s − 900/s) = 46 ms.
-# Its twin: a-long-queue.yaml.
+# Requests queue long before a server is saturated. In an M/M/1 queue, the 99th percentile of latency is ln(100)/(1000/s − 900/s)
+# = 46 ms.
+# Variant: a-long-queue.yaml.
 title: Is one server quick enough?
 state: stateless
 node: {failures: {hardware: {life: {exponential: 1y}}}}

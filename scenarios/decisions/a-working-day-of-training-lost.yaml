@@ -1,8 +1,9 @@
-# A model is trained on 16 servers and saved every four hours, as eight hours may be lost at once.
+# A model is trained on 16 servers with a checkpoint every four hours, because up to eight hours of work may be lost.
 #
-# Teaches that what may be lost is not how often to save. Something stops the job every 15.6 days it runs, and a checkpoint only for 20 s:
-# saving every two hours costs less than it saves. So the plan changes the interval that the scenario has.
-# Its twin: an-hour-of-training-lost.yaml.
+# The tolerable loss is not the best checkpoint interval. The job is interrupted every 15.6 days of run time, and a checkpoint
+# pauses it for only 20 s, so a checkpoint every two hours saves more than it costs. The plan therefore changes the scenario's
+# interval.
+# Variant: an-hour-of-training-lost.yaml.
 title: How often is a job saved of which eight hours may be lost?
 architecture: training
 nodes: 16

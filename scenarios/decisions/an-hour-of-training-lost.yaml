@@ -1,6 +1,6 @@
-# The twin of a-working-day-of-training-lost.yaml with one input changed: an interruption may undo an hour at most.
+# Variant of a-working-day-of-training-lost.yaml with one input changed: an interruption may lose at most an hour of work.
 #
-# Two hours between checkpoints would keep the most; now it has to be every 59 min 40 s. That costs half a day of work a year.
+# A two-hour interval would preserve the most work, but now it must be 59 min 40 s. That costs half a day of work a year.
 title: How often is a job saved of which an hour may be lost?
 architecture: training
 nodes: 16

@@ -1,6 +1,6 @@
-# The twin of weekly-analytics.yaml with one input changed: people wait for the results, five minutes at the most.
+# Variant of weekly-analytics.yaml with one input changed: users wait for the results, for five minutes at most.
 #
-# No backup is restored in five minutes: a standby takes over.
+# A backup cannot be restored in five minutes, so a standby takes over.
 title: What should analytics run on that people wait for?
 needs:
   services: [{name: analytics, kind: batch}]

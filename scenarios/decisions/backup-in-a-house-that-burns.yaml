@@ -1,7 +1,8 @@
-# A server and its backup in one building, which burns down once in fifty years.
+# A server and its backup are in one building, which burns down once in fifty years.
 #
-# Teaches that it matters where a backup lies. It is young enough, and burns with the server; at another place it saves all but a day's work.
-# Its twin: backup-in-a-house-that-floods.yaml.
+# The location of a backup matters. This one is recent enough, but it burns with the server. Off site, it saves all but a day's
+# work.
+# Variant: backup-in-a-house-that-floods.yaml.
 title: What is missing to a nightly backup in the server's own building?
 nodes: 1
 sites: [{name: house, kind: site, nodes: 1, destroys: true, life: {exponential: 50y}, repair: {exponential: 90d}}]

@@ -1,6 +1,6 @@
-# The twin of backup-in-a-house-that-burns.yaml with one input changed: what happens to the building leaves the disks whole.
+# Variant of backup-in-a-house-that-burns.yaml with one input changed: the building's outage leaves the disks intact.
 #
-# Then the data is there again with the building, and the backup need not move.
+# The data is available again when the building is, so the backup can stay on site.
 title: What is missing to a nightly backup in the server's own building, if that only loses its power?
 nodes: 1
 sites: [{name: house, kind: site, nodes: 1, destroys: false, life: {exponential: 50y}, repair: {exponential: 90d}}]

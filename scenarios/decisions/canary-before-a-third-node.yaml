@@ -1,8 +1,9 @@
 # A web service on two rented machines that each fail once a year, with a deploy every working day and downtime at $50 a minute.
 #
-# One deploy in twenty takes the service down, 12 a year. Each takes 30 minutes to notice and 10 to roll back, 8 hours in all.
-# A canary stops four in five, and so saves $19,200 for $6,000. A machine is out for 2 days a year, so both are for 16 minutes:
-# a third would save $790 for $2,779.
+# One deploy in twenty takes the service down, 12 a year. Each takes 30 minutes to detect and 10 to roll back, 8 hours in total. A
+# canary stops four in five, which saves $19,200 and costs $6,000. Each machine is down for 2 days a year, and both together for
+# 16 minutes, so a third machine would save $790 and cost $2,779.
+# Variant: third-node-before-a-canary.yaml.
 title: Should the web service get a third node, or canary releases?
 environment: cloud
 changes: {deploys: 20/month, failureRate: 5%, rollback: 10min}

@@ -1,6 +1,6 @@
-# The twin of copy-too-far-for-its-writes.yaml with one input changed: the other region is 400 km away.
+# Variant of copy-too-far-for-its-writes.yaml with one input changed: the other region is 400 km away.
 #
-# There and back light takes 5.6 ms: every write can wait for the copy, and no order is lost with a region.
+# The round trip takes 5.6 ms, so every write can wait for the replica, and a region failure loses no orders.
 title: Can a copy 400 km away have every order?
 architecture: active-passive
 nodes: 2

@@ -1,8 +1,8 @@
-# The twin of copy-of-much-data.yaml with one input changed: there are 200 GB.
+# Variant of copy-of-much-data.yaml with one input changed: the data size is 200 GB.
 #
 # The second copy costs $192 a year, and the standby pays for itself.
 title: Is a standby worth a second copy of 200 GB?
-environment: none # to compare the clusters alone
+environment: none # compare only the clusters
 architecture: active-passive
 prices: cloud
 repairContract: cloud-replace

@@ -1,10 +1,10 @@
-# Forty terabytes in the cloud: a standby needs a copy of its own, on storage that costs $0.08 per GB and month.
+# Forty terabytes in the cloud: a standby needs its own copy, on storage that costs $0.08 per GB and month.
 #
-# Teaches that what a second server costs is often its data: the copy costs more a year than all the hours in which one
-# server is rebuilt from its backup.
-# Its twin: copy-of-little-data.yaml.
+# Storage is often the main cost of a second server. Here the copy costs more per year than all the downtime of rebuilding a
+# single server from its backup.
+# Variant: copy-of-little-data.yaml.
 title: Is a standby worth a second copy of forty terabytes?
-environment: none # to compare the clusters alone
+environment: none # compare only the clusters
 architecture: active-passive
 prices: cloud
 repairContract: cloud-replace

@@ -1,8 +1,8 @@
-# Orders of which none may be lost with a region, and writes that may take ten milliseconds; the other region is 1450 km away.
+# A region failure may lose no orders, writes may take 10 ms, and the other region is 1450 km away.
 #
-# Teaches that light is slow. A write waits for the copy and back, 20 ms through fibre that is 1.4 times as long as the way. So nothing
-# does what is asked, and one of three has to give: the time a write takes, the RPO, or the distance.
-# Its twin: copy-near-enough.yaml.
+# The speed of light limits synchronous replication. The round trip takes 20 ms through fibre 1.4 times as long as the direct
+# distance. No design meets the requirements, so the write latency, the RPO or the distance has to change.
+# Variant: copy-near-enough.yaml.
 title: Can a copy 1450 km away have every order?
 architecture: active-passive
 nodes: 2

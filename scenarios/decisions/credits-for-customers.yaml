@@ -1,9 +1,9 @@
-# A server that is away for a day, once a year: customers get a part of their fee back for each month with less than was promised.
+# A server is down for a day once a year. Customers get part of their fee back for each month that misses the SLA.
 #
-# Nobody says what an hour without it costs, but customers pay $40k a month. Teaches that a promise has a price: a month with a day away is
-# available for 96.7 % of its time, so that 30 % of its fee is due, and all of it after a day and a half.
-# The promise is that of the Amazon Compute Service Level Agreement for several zones: https://aws.amazon.com/compute/sla/.
-# Its twin: customers-without-credits.yaml.
+# No downtime cost is given, but customers pay $40k a month, so the SLA sets the price. A month with a one-day outage has 96.7%
+# availability, which refunds 30% of its fee; after a day and a half the whole fee is refunded.
+# The terms are those of the Amazon Compute Service Level Agreement for multiple zones: https://aws.amazon.com/compute/sla/.
+# Variant: customers-without-credits.yaml.
 title: Does a second server pay when customers are paid back for downtime?
 state: stateless
 node: {failures: {hardware: {life: {exponential: 1y}}}}

@@ -1,6 +1,6 @@
-# The twin of credits-for-customers.yaml with one input changed: customers are promised nothing.
+# Variant of credits-for-customers.yaml with one input changed: customers get no SLA credits.
 #
-# The server is away as often and as long, but that costs nobody anything.
+# The server has the same downtime, but it costs nothing.
 title: Does a second server pay when customers are promised nothing?
 state: stateless
 node: {failures: {hardware: {life: {exponential: 1y}}}}

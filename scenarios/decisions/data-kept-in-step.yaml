@@ -1,9 +1,9 @@
-# The twin of every-server-at-work.yaml with one input changed: the service keeps data.
+# Variant of every-server-at-work.yaml with one input changed: the service is stateful.
 #
-# Two servers that both write would have to agree on each write, for which it takes a majority of three. One that writes and one that
-# follows need not: the pair costs $6760 a year less than three members, which is more than its longer downtime costs.
+# Active-active servers must agree on each write, which takes a majority of three members. A primary with a standby does not. The
+# pair costs $6760 a year less than three members, which outweighs the cost of its extra downtime.
 title: Should both servers of the search work, or one stand by, if it keeps data?
-environment: none # to compare the clusters alone
+environment: none # compare only the clusters
 needs:
   services: [{name: search, kind: stateful}]
   objectives: {availability: 99.99%}

@@ -1,8 +1,9 @@
-# A server that is away for a day, once a year. An hour without it costs $300; from the eighth hour on customers leave, and it is $1200.
+# A server is down for a day once a year. Downtime costs $300 an hour, and $1200 after the eighth hour, when customers start to leave.
 #
-# Teaches that the mean price of an hour is not enough: a day in one piece costs three times what 24 short outages would, and that
-# pays for a second server. A simulation tells how long outages last; by hand it is $300 · 24 + $900 · 24 · e^(-8/24) for each.
-# Its twin: the-same-all-day.yaml.
+# The mean hourly cost is not enough. One day-long outage costs three times as much as 24 short ones, which justifies a second
+# server. The simulation gives the distribution of outage lengths; in closed form, each outage costs $300 · 24 + $900 · 24 ·
+# e^(-8/24).
+# Variant: the-same-all-day.yaml.
 title: Does a second server pay when long outages cost more an hour than short ones?
 state: stateless
 node: {failures: {hardware: {life: {exponential: 1y}}}}

@@ -1,8 +1,8 @@
-# A booking service that must be back within six hours of the loss of a region, and a person says when a region is lost.
+# A booking service must be back within six hours of a region failure, and only an operator may declare the disaster.
 #
-# Teaches what a rule costs: a pair over two regions would fail over by itself, which is not allowed, so one site takes over from the
-# other when it is told to. Somebody decides after 45 minutes on average; the data is there already, and its servers are started then.
-# Its twin: declared-by-nobody.yaml.
+# A pair across two regions would fail over automatically, which is not allowed, so the second site takes over on command. The
+# decision takes 45 minutes on average. The data is already there, and the servers are started after the decision.
+# Variant: declared-by-nobody.yaml.
 title: What should the booking service run on if a person declares a disaster?
 needs:
   services: [{name: booking, kind: stateful}]

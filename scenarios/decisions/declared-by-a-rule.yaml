@@ -1,8 +1,8 @@
-# A booking service that must be back 75 minutes after the loss of a region, and a person says when a region is lost.
+# A booking service must be back within 75 minutes of a region failure, and only an operator may declare the disaster.
 #
-# Teaches that people take longer than machines, and can be quicker for little. Who is paged takes 45 minutes on average to ask around and decide;
-# with a written rule it is 15. Clients follow within a minute, and people look for 20 before they let users in.
-# Its twin: declared-when-all-agree.yaml.
+# Human decisions are slow, but cheap to speed up. The on-call engineer takes 45 minutes on average to consult others and decide,
+# or 15 with written criteria. Clients are redirected within a minute, and verification takes 20 minutes before users are let in.
+# Variant: declared-when-all-agree.yaml.
 title: What brings a booking service back in 75 minutes if a person declares a disaster?
 needs:
   services: [{name: booking, kind: stateful}]

@@ -1,6 +1,6 @@
-# The twin of declared-by-a-person.yaml with one input changed: it may fail over to another region by itself.
+# Variant of declared-by-a-person.yaml with one input changed: failover to another region may be automatic.
 #
-# Then a pair is enough, one server in each region: nothing waits for a person, and no second site has to be looked after.
+# A pair with one server in each region is then enough. Nothing waits for an operator, and there is no recovery site to maintain.
 title: What should the booking service run on if nobody has to declare a disaster?
 needs:
   services: [{name: booking, kind: stateful}]

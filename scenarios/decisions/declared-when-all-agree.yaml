@@ -1,6 +1,6 @@
-# The twin of declared-by-a-rule.yaml with one input changed: four hours are allowed.
+# Variant of declared-by-a-rule.yaml with one input changed: the RTO is four hours.
 #
-# There is time to ask around.
+# There is enough time to consult others before declaring the disaster.
 title: What brings a booking service back in four hours if a person declares a disaster?
 needs:
   services: [{name: booking, kind: stateful}]

@@ -1,6 +1,6 @@
-# The twin of deleted-records-of-an-hour.yaml with one input changed: the work of 26 hours may be lost by a deletion.
+# Variant of deleted-records-of-an-hour.yaml with one input changed: a deletion may lose 26 hours of work.
 #
-# Last night's backup is enough for that.
+# The nightly backup is enough.
 title: What saves a day's work from a deletion?
 corruption: {}
 needs:

@@ -1,7 +1,7 @@
-# A pair of servers, and somebody who now and then deletes what is still needed: an hour of work may be lost by that.
+# Data on a pair of servers is occasionally deleted by mistake. A deletion may lose one hour of work.
 #
-# Teaches that no standby saves from a deletion, which reaches it as well. A snapshot on the same storage does, for $60 a terabyte.
-# Its twin: deleted-records-of-a-day.yaml.
+# A standby does not help, because the deletion is replicated to it. A snapshot on the same storage does, for $60 a terabyte.
+# Variant: deleted-records-of-a-day.yaml.
 title: What saves an hour's work from a deletion?
 corruption: {}
 needs:

@@ -1,11 +1,12 @@
-# A search service without data of its own, for which any of two servers is enough and a minute of downtime costs $2000.
+# Active-active or active-passive for a stateless search service? Either of two servers is enough, and downtime costs $2000 a minute.
 #
-# A pair costs the same whether both servers work or one stands by: 2 × $5160 a year, and $4000 of work. Both at work take a load balancer
-# ($2000), one in reserve takes cluster software (2 × $700). For these $600 more nobody waits for a takeover, which is down for 1.46 min a
-# year, $2924. That active-active is the dear one holds where its software is paid for on each server at work, or where its data has to be
-# kept in step: see its twins, licensed-where-it-serves.yaml and data-kept-in-step.yaml.
+# Both designs cost 2 × $5160 a year for servers and $4000 for labour. Active-active adds a load balancer ($2000), and
+# active-passive adds cluster software (2 × $700). The extra $600 avoids takeovers, which cause 1.46 min of downtime a year, or
+# $2924. Active-active is the expensive design only when software is licensed per active server, or when data must be kept
+# consistent.
+# Variants: data-kept-in-step.yaml, licensed-where-it-serves.yaml.
 title: Should both servers of the search work, or one stand by?
-environment: none # to compare the clusters alone
+environment: none # compare only the clusters
 needs:
   services: [{name: search, kind: stateless}]
   objectives: {availability: 99.99%}

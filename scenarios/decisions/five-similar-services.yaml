@@ -1,9 +1,9 @@
-# Five similar services, each of which fits on one server and must be back within two minutes.
+# Five similar services each fit on one server and must be back within two minutes.
 #
-# Teaches what N+1 is for: a pair for each would take ten servers, one spare for all takes six, and two servers broken
-# at the same time are too rare to pay for a second spare. The failover is drilled, so that 99.5 % of takeovers work
-# by themselves: without that, five services would miss the RTO in one year of eight whatever the number of spares.
-# Its twin: one-similar-service.yaml.
+# This is the case for N+1. A pair for each service takes ten servers, and one shared spare takes six. Two simultaneous server
+# failures are too rare to justify a second spare. Regular drills make 99.5% of takeovers succeed automatically; without them, the
+# five services would miss the RTO one year in eight with any number of spares.
+# Variant: one-similar-service.yaml.
 title: How should five similar services be protected?
 coverage: 99.5%
 needs:

@@ -1,8 +1,8 @@
-# A store of which a majority must be up, on machines that are down for two days every other month.
+# A store needs a majority of its members, on machines that are down for two days every other month.
 #
-# Teaches when three voters are too few. Each is down 1/21 of the time, two or more of three 0.66 %, three or more of five 0.1 %; an even number
-# bears no more losses than one fewer.
-# Its twin: three-voters.yaml.
+# Three voters are not enough here. Each is down 1/21 of the time, so three lose their majority 0.66% of the time and five 0.1%.
+# An even number tolerates no more failures than the odd number below it.
+# Variant: three-voters.yaml.
 title: How many voters does the store need to be there 99.8 % of the time?
 node: {failures: {hardware: {life: {exponential: 40d}, repair: {exponential: 48h}}}}
 crews: unlimited

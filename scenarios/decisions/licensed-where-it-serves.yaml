@@ -1,8 +1,8 @@
-# The twin of every-server-at-work.yaml with one input changed: the software costs $20000 a year on each server that serves.
+# Variant of every-server-at-work.yaml with one input changed: the software licence costs $20000 a year per active server.
 #
-# A standby needs no licence of its own, so that a pair of which one stands by costs $20000 less. This is when active-active is the dear design.
+# A standby needs no licence, so active-passive costs $20000 less. In this case active-active is the expensive design.
 title: Should both servers of the search work, or one stand by, if each that serves needs a licence?
-environment: none # to compare the clusters alone
+environment: none # compare only the clusters
 needs:
   services: [{name: search, kind: stateless}]
   objectives: {availability: 99.99%}

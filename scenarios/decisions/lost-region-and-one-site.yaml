@@ -1,6 +1,6 @@
-# The twin of lost-region.yaml with one input changed: there is no second site.
+# Variant of lost-region.yaml with one input changed: there is no second site.
 #
-# Whatever stands in the one region is away with it, so nothing does what is asked. Two things would help: to wait for the region, or a
+# Everything in the region goes down with it, so no design meets the objective. Either accept waiting for the region, or add a
 # second one.
 title: What should the booking service run on if a lost region may cost an hour, and there is one site?
 needs:

@@ -1,6 +1,6 @@
-# The twin of lost-region.yaml with one input changed: after the loss of a region the service may be away for two days.
+# Variant of lost-region.yaml with one input changed: the service may be down for two days after a region failure.
 #
-# By then the region is back nearly always, and a backup is enough for the rest.
+# The region is nearly always back by then, and a backup covers the remaining cases.
 title: What should the booking service run on if a lost region may cost two days?
 needs:
   services: [{name: booking, kind: stateful}]

@@ -1,8 +1,8 @@
-# A booking service that must outlive the loss of a region.
+# A booking service must survive the loss of a region.
 #
-# Teaches that only a second region helps: whatever stands in one is away for the hours that it is, however seldom that happens. So the pair
-# is stretched over two, with a copy of the data.
-# Its twin: lost-region-for-two-days.yaml.
+# Only a second region helps: everything in one region is down for the whole outage, however rare that is. The plan therefore
+# stretches the pair over two regions and replicates the data.
+# Variants: lost-region-and-one-site.yaml, lost-region-for-two-days.yaml.
 title: What should the booking service run on if a lost region may cost an hour?
 needs:
   services: [{name: booking, kind: stateful}]

@@ -1,6 +1,6 @@
-# The twin of money-alone.yaml with one input changed: an hour of downtime costs $351 instead of $750.
+# Variant of money-alone.yaml with one input changed: downtime costs $351 an hour instead of $750.
 #
-# That is the price at which both cost the same, to a quarter of a per cent. No price is known so well: the plan says that it is a tie.
+# At this price both designs cost the same to within 0.25%. No price is known that precisely, so the plan reports a tie.
 title: And where is it a tie?
 state: stateless
 node: {failures: {hardware: {life: {exponential: 1y}}}}

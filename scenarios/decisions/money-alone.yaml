@@ -1,8 +1,8 @@
-# A server that is away for a day, once a year; nobody asks for anything but the least cost.
+# A server is down for a day once a year. The only requirement is the lowest total cost.
 #
-# Teaches that without objectives the price of downtime decides, and where: a second server costs $8360 a year with all it takes, and
-# saves 24 hours. At twice the price at which both cost the same the pair is the advice.
-# Its twin: money-alone-and-a-tie.yaml.
+# Without objectives, the cost of downtime decides. A second server costs $8360 a year in total and saves 24 hours of downtime. At
+# twice the break-even price, the plan recommends the pair.
+# Variant: money-alone-and-a-tie.yaml.
 title: From which price of downtime on does a second server pay?
 state: stateless
 node: {failures: {hardware: {life: {exponential: 1y}}}}

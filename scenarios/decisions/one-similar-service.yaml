@@ -1,6 +1,6 @@
-# The twin of five-similar-services.yaml with one input changed: there is one service instead of five.
+# Variant of five-similar-services.yaml with one input changed: there is one service instead of five.
 #
-# A spare that stands in for one server only is a pair: one works, one stands by.
+# A spare for a single server is an active-passive pair.
 title: How should one such service be protected?
 coverage: 99.5%
 needs:

@@ -1,6 +1,6 @@
-# The twin of two-spares-for-slow-repairs.yaml with one input changed: a repair takes eight hours.
+# Variant of two-spares-for-slow-repairs.yaml with one input changed: a repair takes eight hours.
 #
-# A second server hardly ever fails in so short a time: one spare is enough.
+# A second server rarely fails in such a short time, so one spare is enough.
 title: One spare or two, if repairs take eight hours?
 node: {failures: {hardware: {life: {exponential: 1y}}}}
 detection: immediate

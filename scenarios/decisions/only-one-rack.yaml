@@ -1,6 +1,6 @@
-# The twin of rack-fails-too-often.yaml with one input changed: there is no second rack.
+# Variant of rack-fails-too-often.yaml with one input changed: there is no second rack.
 #
-# Then nothing does what is asked, and the plan says what stands in the way, and what could be promised instead.
+# No design meets the objective. The plan names the obstacle and the objective that could be met instead.
 title: What can be promised from a single rack?
 state: stateless
 node: {failures: {hardware: {life: {exponential: 10000y}, repair: {exponential: 6h}}}}

@@ -1,7 +1,8 @@
-# The twin of orders-never-lost.yaml with one input changed: half a second of orders may be lost, in one year of ten.
+# Variant of orders-never-lost.yaml with one input changed: half a second of orders may be lost, in one year of ten.
 #
-# A copy that lags a second behind loses more than that in most takeovers. Writes that wait for the copy lose something only when both servers
-# are lost, one after the other, and that is seldom enough: so the pair that is down least of those that wait will do.
+# An asynchronous replica that lags by a second loses more than that in most takeovers. When writes wait for the replica, data is
+# lost only if both servers fail one after the other, which is rare enough. Of the modes that wait, the plan picks the one with
+# the least downtime.
 title: How does the standby of a shop's database follow if half a second may be lost?
 architecture: active-passive
 replication: {mode: async}

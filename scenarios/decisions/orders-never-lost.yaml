@@ -1,9 +1,9 @@
-# A shop whose database has a standby with a copy of its own: how does the copy follow, if no order may ever be lost?
+# A shop's database has a standby with its own copy of the data. Which replication mode guarantees that no order is lost?
 #
-# Teaches what the three ways to copy cost. A copy that lags loses its last second in a takeover. One that writes wait for does not; but when
-# it is away, writes go on without it, and what becomes of them if the server is lost as well differs: a semi-synchronous pair (MySQL) lets the
-# standby take over as it is, a synchronous one (Patroni) waits for the server that has everything, and is down longer for it.
-# Its twin: orders-lost-once-in-a-lifetime.yaml.
+# An asynchronous replica loses its last second in a takeover. The two other modes do not, but when the replica is down, writes
+# continue without it. They differ if the primary then fails too: a semi-synchronous pair (MySQL) promotes the stale standby,
+# while a synchronous pair (Patroni) waits for the server that has all the data, and so has more downtime.
+# Variant: orders-lost-once-in-a-lifetime.yaml.
 title: How does the standby of a shop's database follow if no order may be lost?
 architecture: active-passive
 replication: {mode: async}

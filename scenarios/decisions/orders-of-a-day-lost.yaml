@@ -1,6 +1,6 @@
-# The twin of orders-of-eight-hours-lost.yaml with one input changed: the orders of 26 hours may be lost.
+# Variant of orders-of-eight-hours-lost.yaml with one input changed: 26 hours of orders may be lost.
 #
-# A backup each night that takes two hours is never older, so that nothing has to be set.
+# A nightly backup that takes two hours is never older than that, so no setting has to change.
 title: What should the order entry run on if the orders of a day and a night may be lost?
 needs:
   services: [{name: order entry, kind: stateful}]

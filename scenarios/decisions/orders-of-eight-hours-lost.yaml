@@ -1,8 +1,8 @@
-# Orders that could be entered again from the day's mail, were they lost: those of eight hours, and no more.
+# Lost orders can be re-entered from the day's mail, but only up to eight hours of them.
 #
-# Teaches that the cheapest thing to change is a setting. A nightly backup that takes two hours can be 26 hours old, and a second server would
-# cost thousands a year. A backup every six hours is eight hours old at the most, and costs nothing more.
-# Its twin: orders-of-a-day-lost.yaml.
+# A setting is the cheapest thing to change. A nightly backup that takes two hours can be 26 hours old, and a second server would
+# cost thousands a year. A backup every six hours is at most eight hours old and costs nothing extra.
+# Variant: orders-of-a-day-lost.yaml.
 title: What should the order entry run on if the orders of eight hours may be lost?
 needs:
   services: [{name: order entry, kind: stateful}]

@@ -1,7 +1,7 @@
-# The twin of pair-worse-than-a-restart.yaml with one input changed: 99 % of takeovers work by themselves.
+# Variant of pair-worse-than-a-restart.yaml with one input changed: 99% of takeovers succeed automatically.
 #
-# The takeover is then quicker than the restart, and at $20 000 a minute that pays for the second server.
-# Drills pay too: for $6400 they save 0.58 % × 90 min a year, which is $10440.
+# A takeover is then faster than a restart on average, and at $20,000 a minute that pays for the second server. Drills pay off
+# too: they cost $6400 and save 0.58% × 90 min a year, or $10440.
 title: Does a standby help that hardly ever needs a person?
 node: {failures: {crash: {life: {exponential: 1y}, repair: {exponential: 5min}, crew: false}}}
 coverage: 99%

@@ -1,10 +1,10 @@
-# A server that crashes once a year and is up again in five minutes; a standby that takes over by itself nine times of ten.
+# A server crashes once a year and is back in five minutes. A standby would take over automatically nine times in ten.
 #
-# Teaches that a second server can make things worse, where a takeover that failed waits for a person though the first server is up
-# again. The tenth takeover waits for an hour and a half: nine minutes a year on average, more than the restart takes.
-# From fewer than one in 25 on the pair is worth its price, at $20 000 a minute.
-# Try: takeoverFailed: goes back, as Pacemaker, Patroni and Kubernetes do it: then it is worth its price at once.
-# Its twin: pair-better-than-a-restart.yaml.
+# A second server can increase downtime if a failed takeover waits for an operator even though the first server is up again. One
+# takeover in ten waits 90 minutes, or nine minutes a year on average, which is longer than the restart. At $20,000 a minute, the
+# pair pays off once fewer than one takeover in 25 fails.
+# Try: takeoverFailed: goes back, as in Pacemaker, Patroni and Kubernetes. The pair then pays off as it is.
+# Variant: pair-better-than-a-restart.yaml.
 title: Does a standby help that needs a person one time in ten?
 node: {failures: {crash: {life: {exponential: 1y}, repair: {exponential: 5min}, crew: false}}}
 coverage: 90%

@@ -1,6 +1,6 @@
-# The twin of payment-gateway.yaml with one input changed: it may be away for two minutes.
+# Variant of payment-gateway.yaml with one input changed: the RTO is two minutes.
 #
-# Then the takeover of a pair is quick enough, and the load balancer is saved.
+# The takeover of an active-passive pair is then fast enough, which saves the load balancer.
 title: What should a payment gateway run on that may be away for two minutes?
 needs:
   services: [{name: payment gateway, kind: stateful}]

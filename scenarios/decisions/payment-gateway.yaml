@@ -1,8 +1,9 @@
-# A payment gateway: seconds without it are orders lost, and no payment may be forgotten.
+# A payment gateway loses orders within seconds of an outage, and must never lose a payment.
 #
-# Teaches what active-active is for: a standby takes half a minute to take over. Where every server serves on replicated data, the others
-# simply go on, and only requests in flight are retried. It takes a platform such as Galera, on which the minority side of a partition stops writing.
-# Its twin: payment-gateway-in-a-minute.yaml.
+# This is the case for active-active, because a standby takes 30 s to take over. When every server is active on replicated data,
+# the others keep serving and only in-flight requests are retried. It needs a platform such as Galera, where the minority side of
+# a partition stops writing.
+# Variant: payment-gateway-in-a-minute.yaml.
 title: What should a payment gateway run on that must be back in ten seconds?
 needs:
   services: [{name: payment gateway, kind: stateful}]

@@ -1,8 +1,8 @@
-# A ledger that can wait two days for its server, and of which ten minutes may be lost.
+# A ledger has an RTO of two days and an RPO of ten minutes.
 #
-# Teaches that old data and long outages are mended by different things. No backup of two hours is ever so young; the log, shipped to it every
-# five minutes, is: 5 min + 10 s until a piece has arrived. That costs $140 a year, and a standby with a copy sixty times as much.
-# Its twin: payments-that-cannot-wait.yaml.
+# Data loss and downtime have different remedies. A backup that takes two hours is never recent enough, but a log shipped every
+# five minutes is: at most 5 min + 10 s old. Log shipping costs $140 a year, and a standby with a replica sixty times as much.
+# Variant: payments-that-cannot-wait.yaml.
 title: What should the ledger run on if the payments of ten minutes may be lost?
 needs:
   services: [{name: ledger, kind: stateful}]

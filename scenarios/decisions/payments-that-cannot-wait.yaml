@@ -1,6 +1,6 @@
-# The twin of payments-of-ten-minutes-lost.yaml with one input changed: the ledger must be back within five minutes.
+# Variant of payments-of-ten-minutes-lost.yaml with one input changed: the ledger must be back within five minutes.
 #
-# Shipped logs make no restore quicker. A standby with a synchronous replica takes over, and loses nothing besides.
+# Log shipping does not speed up a restore. A standby with a synchronous replica takes over in time, and also loses no data.
 title: What should the ledger run on if it must be back within five minutes?
 needs:
   services: [{name: ledger, kind: stateful}]

@@ -1,6 +1,6 @@
-# The twin of pods-back-in-two-minutes.yaml with one input changed: ten minutes are allowed.
+# Variant of pods-back-in-two-minutes.yaml with one input changed: the RTO is ten minutes.
 #
-# 50 s until the node is given up, 300 s for which its pods are borne and half a minute for the start are less.
+# The defaults are enough: 50 s until the node is marked as lost, a toleration of 300 s, and 30 s for the pod to start.
 title: What has to change for pods that must be back in ten minutes?
 node: {failures: {hardware: {life: {exponential: 1y}}}}
 coverage: 100%

@@ -1,8 +1,8 @@
-# A pod on Kubernetes that must run elsewhere two minutes after its node was lost.
+# A Kubernetes pod must be running elsewhere within two minutes of a node failure.
 #
-# Teaches that more nodes do not help who waits for a timeout. A node is given up after 50 s, and its pods are borne for 300 s more; with the
-# settings of clusters that react fast these are 20 s and 30 s, and the pod runs after 80 s.
-# Its twin: pods-back-in-ten-minutes.yaml.
+# More nodes do not shorten a timeout. A node is marked as lost after 50 s, and its pods tolerate that for another 300 s. With the
+# settings of fast-reacting clusters these become 20 s and 30 s, and the pod runs after 80 s.
+# Variant: pods-back-in-ten-minutes.yaml.
 title: What has to change for pods that must be back in two minutes?
 node: {failures: {hardware: {life: {exponential: 1y}}}}
 coverage: 100%

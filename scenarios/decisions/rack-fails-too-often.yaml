@@ -1,9 +1,9 @@
-# Two servers in one rack, which is without power four hours every two years.
+# Two servers share a rack that loses power for four hours every two years.
 #
-# Teaches that no replica outlives what it stands in: the rack alone is down two hours a year, where 53 minutes are allowed, whether it
-# holds one server or three. The second server belongs into another rack. If the rack failed only every four and a half years, one
-# would do.
-# Its twin: only-one-rack.yaml, where there is no other.
+# Replicas do not survive the failure domain they share. The rack alone is down two hours a year, with one server or three, and
+# only 53 minutes are allowed. The second server belongs in another rack. One rack would be enough if it failed only every four
+# and a half years.
+# Variant: only-one-rack.yaml.
 title: Where does the second server belong?
 state: stateless
 node: {failures: {hardware: {life: {exponential: 10000y}, repair: {exponential: 6h}}}}

@@ -1,6 +1,6 @@
-# The twin of rebuild-script.yaml with one input changed: the report must be back within 60 s.
+# Variant of rebuild-script.yaml with one input changed: the report server must be back within 60 s.
 #
-# No script restores a backup in a minute, and no crashed server reboots in one. A standby takes over in a third of it.
+# Neither a restore from backup nor a reboot finishes in a minute. A standby takes over in a third of that time.
 title: What should the nightly report run on if it must be back in a minute?
 needs:
   services: [{name: nightly report, kind: stateful}]

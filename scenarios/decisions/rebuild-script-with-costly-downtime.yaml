@@ -1,7 +1,7 @@
-# The twin of rebuild-script.yaml with one input changed: an hour of downtime costs $300 000 instead of $20.
+# Variant of rebuild-script.yaml with one input changed: downtime costs $300,000 an hour instead of $20.
 #
-# The RTO of 48 h would still allow the rebuild script. But at $5000 a minute the time it takes costs far more than a
-# second server: the money alone changes the answer.
+# The RTO of 48 h still allows the rebuild script. But at $5000 a minute, the rebuild time costs far more than a second server, so
+# cost alone changes the recommendation.
 title: What should the nightly report run on if a minute of downtime costs $5000?
 needs:
   services: [{name: nightly report, kind: stateful}]

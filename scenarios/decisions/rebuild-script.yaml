@@ -1,10 +1,9 @@
-# A report that is written at night and read in the morning; nobody minds if it is two days late.
+# A report is written at night and read in the morning. Nobody minds if it is two days late.
 #
-# Teaches that not everything needs a standby. With an RTO of 48 h and downtime that costs $20 an hour, a script that
-# rebuilds the server from last night's backup is enough; a second server would cost many times what it saves. One
-# server with only a backup is cheaper still, but nobody has a procedure to replace it: the RTO rules it out.
-# Twins, each with one input changed: rebuild-script-in-a-minute.yaml (the RTO) and
-# rebuild-script-with-costly-downtime.yaml (the money alone changes the answer).
+# Not everything needs a standby. With an RTO of 48 h and downtime at $20 an hour, a script that rebuilds the server from last
+# night's backup is enough; a second server would cost many times what it saves. One server with only a backup is cheaper still,
+# but without a rebuild procedure it misses the RTO.
+# Variants: rebuild-script-in-a-minute.yaml, rebuild-script-with-costly-downtime.yaml.
 title: What should the nightly report run on?
 needs:
   services: [{name: nightly report, kind: stateful}]

@@ -1,8 +1,8 @@
-# The twin of servers-to-rent.yaml with one input changed: a rented machine costs $6000 a year.
+# Variant of servers-to-rent.yaml with one input changed: a rented machine costs $6000 a year.
 #
-# Then the pair of one's own costs less, with all that comes with it.
+# Owning the pair is then cheaper, including all operating costs.
 title: Rent the servers, or buy them, if an instance costs half as much again?
-environment: none # to compare the clusters alone
+environment: none # compare only the clusters
 needs:
   objectives: {availability: 99.99%}
   data: {size: 200GB}

@@ -1,11 +1,11 @@
-# A pair for the customer database: two servers in the computer room, or two rented ones of the same size?
+# A pair for the customer database: two servers in the server room, or two cloud instances of the same size?
 #
-# Teaches that the price of a machine decides only with all that comes with it: power, room and contract here, the volume there, the software
-# that fails over, the hours of those who run it. Rented at $4000 a year the pair costs less, and a broken machine is replaced in minutes; from
-# $4788 on it costs more. Say what an instance costs that carries what one of your servers does.
-# Its twin: servers-to-buy.yaml.
+# Compare total costs, not machine prices: power, space and a repair contract on premises, storage volumes in the cloud, and
+# failover software and staff time in both. At $4000 a year per instance, renting is cheaper, and a broken machine is replaced in
+# minutes. From $4788 on it is more expensive. Enter the price of an instance that matches one of your servers.
+# Variant: servers-to-buy.yaml.
 title: Rent the servers, or buy them?
-environment: none # to compare the clusters alone
+environment: none # compare only the clusters
 needs:
   objectives: {availability: 99.99%}
   data: {size: 200GB}

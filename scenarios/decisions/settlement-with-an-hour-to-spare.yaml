@@ -1,8 +1,9 @@
-# A settlement takes six hours each night and has to be there seven hours after it begins.
+# A nightly settlement takes six hours and must finish within seven.
 #
-# Teaches that a deadline is an objective of its own, which neither availability nor a recovery time tells. The server is up 99.9 % of the
-# time, and yet work is late in six years of ten: nine times a year it is down for an hour on average, and of the outages that meet the work,
-# e⁻¹ last longer than the hour there is to spare. Somebody has to take over.
+# A deadline is a separate objective that neither availability nor an RTO captures. The server is up 99.9% of the time, yet the
+# job is late in six years of ten. It has nine outages a year of one hour on average, and e⁻¹ of those that hit the job last
+# longer than the hour of slack. A standby is needed.
+# Variant: settlement-with-six-hours-to-spare.yaml.
 title: Does the settlement need a standby?
 node: {failures: {server: {life: {exponential: 1000h}, repair: {exponential: 1h}, crew: false, recovery: failover}}}
 detection: immediate

@@ -1,7 +1,7 @@
-# The twin of settlement-with-an-hour-to-spare.yaml with one input changed: the settlement has to be there after twelve hours.
+# Variant of settlement-with-an-hour-to-spare.yaml with one input changed: the settlement must finish within twelve hours.
 #
-# Teaches that time to spare is the cheapest redundancy. The server is down nine times a year for an hour on average, but of the outages that
-# meet the work only e⁻⁶ last for six hours: it is late once in 150 years, and a standby would buy nothing.
+# Slack is the cheapest redundancy. The server has nine outages a year of one hour on average, but only e⁻⁶ of those that hit the
+# job last six hours. The job is late once in 150 years, and a standby would gain nothing.
 title: Does the settlement need a standby, with the morning to finish in?
 node: {failures: {server: {life: {exponential: 1000h}, repair: {exponential: 1h}, crew: false, recovery: failover}}}
 detection: immediate

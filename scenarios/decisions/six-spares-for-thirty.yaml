@@ -1,7 +1,8 @@
-# Thirty machines have to work, and each is out of order for 40 hours in every thousand.
+# Thirty machines must be running, and each is down for 40 hours in every thousand.
 #
-# Teaches that the number of spares follows from how many are down at once, and not from a habit of one or two. Of thirty-six machines more
-# than six are down for 0.039 % of the time; of thirty-five more than five for 0.20 %, and 0.1 % is allowed.
+# The number of spares follows from how many machines are down at once, not from a rule of thumb. With 36 machines, more than six
+# are down 0.039% of the time; with 35, more than five are down 0.20% of the time. The limit is 0.1%.
+# Variant: two-spares-for-thirty.yaml.
 title: How many spares do thirty old machines need?
 state: stateless
 node: {failures: {machine: {life: {exponential: 1000h}, repair: {exponential: 40h}, crew: false, recovery: failover}}}

@@ -1,7 +1,7 @@
-# Servers that are down a fifth of the time, and a service that any of them can run.
+# Each server is down a fifth of the time, and any one of them can run the service.
 #
-# Teaches that bad parts make a good whole, if there are enough of them: all six are down at once 0.2⁶ of the time, which is 0.0064 %.
-# Its twin: three-tired-servers.yaml.
+# Enough unreliable servers make a reliable service: all six are down together 0.2⁶ of the time, or 0.0064%.
+# Variant: three-tired-servers.yaml.
 title: How many servers that are up 80 % of the time does it take for four nines?
 state: stateless
 node: {failures: {hardware: {life: {exponential: 80h}, repair: {exponential: 20h}}}}

@@ -1,8 +1,8 @@
-# An internal CRM with its own database: a break of a minute is acceptable, a longer one is not.
+# An internal CRM with its own database tolerates an outage of one minute, but no longer.
 #
-# Teaches when a pair is the answer: a person or a repair is too slow for 60 s, and one service needs no more than one
-# standby. Started in 20 s, it is back in time unless the takeover does not work, one in forty, so the RTO holds in
-# 97 years of 100. Its twin: two-day-recovery.yaml.
+# This is the case for a pair. An operator or a repair is too slow for 60 s, and one service needs only one standby. With a
+# start-up time of 20 s the service is back in time unless the takeover fails (one in forty), so the RTO is met in 97% of years.
+# Variant: two-day-recovery.yaml.
 title: What should the CRM run on if it must be back within a minute?
 takeover: {lognormal: {mean: 20s, sigma: 0.4}}
 needs:

@@ -1,6 +1,6 @@
-# The twin of soon-back-but-too-often.yaml with one input changed: 99.96 % is asked, less than the server has.
+# Variant of soon-back-but-too-often.yaml with one input changed: the target is 99.96%, which the server exceeds.
 #
-# So nothing speaks against the one server.
+# One server is then enough.
 title: Is a server that is back the same day available enough for 99.96 %?
 state: stateless
 node: {failures: {hardware: {life: {exponential: 2y}}}}

@@ -1,9 +1,9 @@
-# A catalogue that nobody misses for an evening, yet is held to 99.98 %.
+# A catalogue may be down for an evening, but has an availability target of 99.98%.
 #
-# Teaches that the two are not the same question. One server fails every two years and is repaired in six hours: within the RTO of two
-# days every time, and still three hours a year, where 105 minutes are allowed. The availability decides, and the point at which it does
-# is the server's own.
-# Its twin: soon-back-and-seldom-enough.yaml.
+# RTO and availability are different objectives. One server fails every two years and is repaired in six hours. That always meets
+# the two-day RTO, but it averages three hours a year, and only 105 minutes are allowed. The availability target decides, and the
+# break-even point is the server's own availability.
+# Variant: soon-back-and-seldom-enough.yaml.
 title: Is a server that is back the same day available enough?
 state: stateless
 node: {failures: {hardware: {life: {exponential: 2y}}}}

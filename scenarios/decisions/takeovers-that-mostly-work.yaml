@@ -1,6 +1,6 @@
-# The twin of takeovers-that-must-work.yaml with one input changed: 95 of 100 takeovers are enough.
+# Variant of takeovers-that-must-work.yaml with one input changed: 95% of takeovers must succeed.
 #
-# Of those that nobody practises 97.5 % work.
+# Even without drills, 97.5% succeed.
 title: What does a pair lack that must take over 95 times of 100?
 node: {failures: {hardware: {life: {exponential: 0.5y}, repair: {exponential: 30min}}}}
 takeoverFailed: waits for a person

@@ -1,8 +1,8 @@
-# A pair that must be back within ten minutes after 98 of 100 lost servers, and of whose takeovers one in 40 needs a person.
+# A pair must recover within ten minutes from 98% of server failures, but one takeover in 40 needs an operator.
 #
-# Teaches what a drill is for. A third server would not help, as it is the takeover that fails. Practised four times a year, 58 % of what makes it
-# fail is found before: 1 - 2.5 % · 42 % = 98.95 % work.
-# Its twin: takeovers-that-mostly-work.yaml.
+# This is the case for drills. A third server would not help, because it is the takeover that fails. Quarterly drills find 58% of
+# the faults in advance, so 1 - 2.5% · 42% = 98.95% of takeovers succeed.
+# Variant: takeovers-that-mostly-work.yaml.
 title: What does a pair lack that must take over 98 times of 100?
 node: {failures: {hardware: {life: {exponential: 0.5y}, repair: {exponential: 30min}}}}
 takeoverFailed: waits for a person

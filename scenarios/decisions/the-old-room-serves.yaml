@@ -1,6 +1,6 @@
-# The twin of the-old-room-stands-by.yaml with one input changed: the old room has been mended, and is down once in a thousand years.
+# Variant of the-old-room-stands-by.yaml with one input changed: the old room has been renovated and fails once in a thousand years.
 #
-# Then it serves, and the new one stands by.
+# The old room is then the primary site, and the new one the standby.
 title: Which of two rooms should serve, once the old one is mended?
 nodes: 2
 sites:

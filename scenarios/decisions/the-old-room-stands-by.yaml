@@ -1,8 +1,8 @@
-# Two rooms of one's own: the old one is down for a day every other year, the new one hardly ever. People move the service back when both are up.
+# Of two server rooms, the old one is down for a day every other year and the new one almost never. Operators fail back when both are up.
 #
-# Teaches that it matters which of two sites serves. From the new one it has to be recovered once in a lifetime; from the old one every other year,
-# with a person who declares it and another outage for the way back.
-# Its twin: the-old-room-serves.yaml.
+# It matters which site is the primary. With the new room, disaster recovery is needed once in a lifetime. With the old room it is
+# needed every other year, each time with a manual declaration and a second outage for the failback.
+# Variant: the-old-room-serves.yaml.
 title: Which of two rooms should serve?
 nodes: 2
 sites:

@@ -1,6 +1,6 @@
-# The twin of dearer-by-the-hour.yaml with one input changed: an hour costs $300, however long the outage lasts.
+# Variant of dearer-by-the-hour.yaml with one input changed: downtime costs $300 an hour, however long the outage lasts.
 #
-# The server is away as often and as long, but what that costs a year is less than a second server does.
+# The server has the same downtime, but its annual cost is now less than that of a second server.
 title: Does a second server pay at $300 an hour?
 state: stateless
 node: {failures: {hardware: {life: {exponential: 1y}}}}

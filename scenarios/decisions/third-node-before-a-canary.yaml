@@ -1,7 +1,7 @@
-# The twin of canary-before-a-third-node.yaml with one input changed: each machine fails every 30 days.
+# Variant of canary-before-a-third-node.yaml with one input changed: each machine fails every 30 days.
 #
-# A machine is then out for 2 days in 32, and both are for 34 hours a year. A third machine saves 32 of them, five times as much as a canary
-# for half its price. The canary still pays for itself, so the plan takes both.
+# Each machine is then down for 2 days in 32, and both together for 34 hours a year. A third machine saves 32 of those hours, five
+# times as much as a canary at half the price. The canary still pays for itself, so the plan includes both.
 title: Should a web service on unreliable machines get a third node, or canary releases?
 environment: cloud
 changes: {deploys: 20/month, failureRate: 5%, rollback: 10min}

@@ -1,6 +1,6 @@
-# The twin of six-tired-servers.yaml with one input changed: 99 % are enough.
+# Variant of six-tired-servers.yaml with one input changed: the availability target is 99%.
 #
-# Three are down at once 0.2³ of the time, which is 0.8 %.
+# All three servers are down together 0.2³ of the time, or 0.8%.
 title: How many servers that are up 80 % of the time does it take for two nines?
 state: stateless
 node: {failures: {hardware: {life: {exponential: 80h}, repair: {exponential: 20h}}}}

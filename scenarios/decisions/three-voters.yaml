@@ -1,6 +1,6 @@
-# The twin of five-voters.yaml with one input changed: 99 % are enough.
+# Variant of five-voters.yaml with one input changed: the availability target is 99%.
 #
-# Two or more of three are down 0.66 % of the time.
+# Two or more of three members are down 0.66% of the time.
 title: How many voters does the store need to be there 99 % of the time?
 node: {failures: {hardware: {life: {exponential: 40d}, repair: {exponential: 48h}}}}
 crews: unlimited

@@ -1,7 +1,8 @@
-# Work for six servers, which must go on when any of three zones is lost.
+# A load that needs six servers must survive the loss of any one of three zones.
 #
-# Teaches what spreading saves. A third of the servers is lost with a zone, so that nine leave six; in two zones it takes twelve.
-# Its twin: two-zones.yaml.
+# More zones need less spare capacity. A zone takes a third of the servers with it, so nine leave six. With two zones it takes
+# twelve.
+# Variant: two-zones.yaml.
 title: How many servers in three zones outlive the loss of one?
 nodes: 6
 sites: [{name: a, kind: zone, nodes: 6}, {name: b, kind: zone, nodes: 0}, {name: c, kind: zone, nodes: 0}]

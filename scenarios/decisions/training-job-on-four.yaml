@@ -1,6 +1,6 @@
-# The twin of training-job.yaml with one input changed: the job takes 4 servers instead of 16.
+# Variant of training-job.yaml with one input changed: the job uses 4 servers instead of 16.
 #
-# Failures are four times as rare and fewer servers wait for the repair; an idle one costs more than that.
+# Failures are a quarter as frequent and fewer servers wait for each repair, so an idle spare costs more than it saves.
 title: What does a training job on 4 servers need?
 architecture: training
 nodes: 4

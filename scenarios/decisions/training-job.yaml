@@ -1,9 +1,9 @@
-# A model is trained on 16 servers at once; the loss of one stops all.
+# A model is trained on 16 servers at once, and the loss of any one stops the job.
 #
-# Teaches that such a job wants no high availability: a standby has nothing to take over, as nothing is served. It wants its work saved (as
-# often as the interruptions make it best, which is worked out) and one idle server, that stands in while a broken one is repaired: without it
-# all 16 wait for the technician. A second spare would hardly ever be used.
-# Its twin: training-job-on-four.yaml.
+# Such a job does not need high availability, because there is no service for a standby to take over. It needs checkpoints (the
+# plan computes the best interval from the interruption rate) and one idle spare to replace a server under repair. Without the
+# spare, all 16 wait for the technician. A second spare would almost never be used.
+# Variant: training-job-on-four.yaml.
 title: What does a training job on 16 servers need?
 architecture: training
 nodes: 16

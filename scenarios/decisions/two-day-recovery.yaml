@@ -1,6 +1,6 @@
-# The twin of sixty-second-failover.yaml with one input changed: the CRM may be away for two days.
+# Variant of sixty-second-failover.yaml with one input changed: the CRM may be down for two days.
 #
-# What a second server would save in a year, some hours at the most and $50 for each, does not pay for it.
+# A second server would save a few hours a year at most, at $50 each, which does not cover its cost.
 title: What should the CRM run on if it may be away for two days?
 takeover: {lognormal: {mean: 20s, sigma: 0.4}}
 needs:

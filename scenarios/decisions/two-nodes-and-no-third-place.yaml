@@ -1,6 +1,6 @@
-# The twin of two-nodes-only.yaml with one input changed: there is no third place for a vote.
+# Variant of two-nodes-only.yaml with one input changed: there is no third site for a witness.
 #
-# Then fencing decides. The active node gets a head start of 30 s, so that the two do not switch each other off.
+# Fencing then breaks the tie. The active node gets a head start of 30 s, so that the nodes do not fence each other.
 title: What do two servers need if there is no place for a witness?
 architecture: active-passive
 nodes: 2

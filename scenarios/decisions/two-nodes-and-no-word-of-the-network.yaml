@@ -1,7 +1,8 @@
-# The twin of two-nodes-only.yaml with one input changed: nothing is said of the network between the two.
+# Variant of two-nodes-only.yaml with one input changed: the network between the nodes is not specified.
 #
-# Every network can be partitioned, whether or not the scenario describes it. So the pair gets its witness all the same, with a synchronous
-# replica and a backup. Try: --waive fencing, and the plan names the risk of two writers.
+# Any network can be partitioned, whether or not the scenario describes it. The pair therefore still gets a witness, along with a
+# synchronous replica and a backup.
+# Try: --waive fencing, and the plan reports the risk of two writers.
 title: What do two servers need if nobody thinks of the network?
 architecture: active-passive
 nodes: 2

@@ -1,8 +1,9 @@
-# Two servers in two racks, and no third: who decides when they do not hear each other?
+# Two servers in two racks, and no third server: what breaks the tie when they lose contact?
 #
-# Teaches what a witness is for. Without one, both go on writing when the link between them is cut. With fencing alone, the two race to switch
-# each other off, and every failover waits for that. A third vote, however small, settles it in seconds.
-# Twins: two-nodes-and-no-third-place.yaml and two-nodes-and-no-word-of-the-network.yaml.
+# This is the case for a witness. Without one, both servers keep writing when the link between them fails. With fencing alone,
+# they race to fence each other, and every failover waits for that. A third vote, however small, resolves the partition in
+# seconds.
+# Variants: two-nodes-and-no-third-place.yaml, two-nodes-and-no-word-of-the-network.yaml.
 title: What do two servers need so that they never both write?
 architecture: active-passive
 nodes: 2

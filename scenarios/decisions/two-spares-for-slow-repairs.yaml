@@ -1,8 +1,8 @@
-# Five services on servers of which one fails a year, repaired in two days.
+# Five services run on servers that fail once a year and take two days to repair.
 #
-# Teaches that the repair decides how many spares there must be. While one server waits two days for its part, a second one may fail, and
-# then a service stands still. Repaired within a day and a half, one spare would be enough.
-# Its twin: one-spare-for-quick-repairs.yaml.
+# The repair time determines the number of spares. While one server waits two days for a part, a second may fail and stop a
+# service. With repairs within a day and a half, one spare would be enough.
+# Variant: one-spare-for-quick-repairs.yaml.
 title: One spare or two, if repairs take two days?
 node: {failures: {hardware: {life: {exponential: 1y}}}}
 detection: immediate

@@ -1,7 +1,7 @@
-# The twin of six-spares-for-thirty.yaml with one input changed: a machine is mended in four hours instead of forty.
+# Variant of six-spares-for-thirty.yaml with one input changed: a repair takes four hours instead of forty.
 #
-# Teaches that who mends quickly needs few spares: more than two of thirty-two are down for 0.029 % of the time, where 0.1 % is allowed, and
-# more than one of thirty-one for 0.68 %.
+# Fast repairs need fewer spares. With 32 machines, more than two are down 0.029% of the time; with 31, more than one is down
+# 0.68% of the time. The limit is 0.1%.
 title: How many spares do thirty old machines need that are soon mended?
 state: stateless
 node: {failures: {machine: {life: {exponential: 1000h}, repair: {exponential: 4h}, crew: false, recovery: failover}}}

@@ -1,6 +1,6 @@
-# The twin of three-zones.yaml with one input changed: there are two zones.
+# Variant of three-zones.yaml with one input changed: there are two zones.
 #
-# Half of the servers are lost with one, so that the other has to have all six.
+# A zone takes half of the servers with it, so each zone needs all six.
 title: How many servers in two zones outlive the loss of one?
 nodes: 6
 sites: [{name: a, kind: zone, nodes: 6}, {name: b, kind: zone, nodes: 0}]

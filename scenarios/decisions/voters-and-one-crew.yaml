@@ -1,9 +1,9 @@
-# Voters on tired machines, and one crew that mends them.
+# A quorum runs on unreliable machines, and one crew repairs them all.
 #
-# Teaches that more is not always more. Seven voters would be enough if each were mended at once; with one crew broken ones wait for each other, and
-# no number is. What helps is a second crew.
-# Eleven are down least, 29.5 h a year; nine are within a hundredth of that, and so the way out.
-# Its twin: voters-and-three-crews.yaml.
+# More nodes do not always help. Seven voters would be enough if every repair began immediately. With one crew, failed machines
+# queue for repair and no cluster size meets the target; a second crew is the fix. Eleven voters have the least downtime, 29.5 h a
+# year. Nine are within 1% of that, so the plan offers nine as the fallback.
+# Variant: voters-and-three-crews.yaml.
 title: How many voters does it take if one crew mends them all?
 node: {failures: {hardware: {life: {exponential: 30d}, repair: {exponential: 36h}}}}
 crews: 1

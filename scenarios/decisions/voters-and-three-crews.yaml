@@ -1,6 +1,6 @@
-# The twin of voters-and-one-crew.yaml with one input changed: there are three crews.
+# Variant of voters-and-one-crew.yaml with one input changed: there are three repair crews.
 #
-# Of seven more than three are down 0.02 % of the time.
+# More than three of seven voters are down 0.02% of the time.
 title: How many voters does it take if three crews mend them?
 node: {failures: {hardware: {life: {exponential: 30d}, repair: {exponential: 36h}}}}
 crews: 3

@@ -1,8 +1,9 @@
-# Web servers for 4000 requests a second, of which some may have to wait for an hour a month.
+# Web servers handle 4000 requests a second, and the service may be degraded for one hour a month.
 #
-# Each server carries 1500, and with six requests in ten answered the service counts as up. Teaches what degraded time is for: two servers
-# are up all the while, and always short. Three carry everything, and are short only while one of them is repaired: a few minutes a month.
-# Its twin: web-tier-often-short.yaml.
+# Each server handles 1500, and the service counts as up while it answers 60% of the requests. This is the case for a limit on
+# degraded time: two servers count as up but are always short of capacity. Three carry the full load and fall short only while one
+# is being repaired, a few minutes a month.
+# Variant: web-tier-often-short.yaml.
 title: How many web servers does it take if requests may wait for an hour a month?
 needs:
   services: [{name: web, kind: stateless, demand: 4000/s, capacityPerNode: 1500/s, minimum: 60%}]

@@ -1,6 +1,6 @@
-# The twin of web-tier-never-short.yaml with one input changed: nobody minds that some requests wait.
+# Variant of web-tier-never-short.yaml with one input changed: there is no limit on degraded time.
 #
-# Then two servers carry the six in ten that count as up. As it takes both, neither is there for the other: that is no high availability.
+# Two servers then carry the 60% that counts as up. Both are needed for that, so there is no redundancy and no high availability.
 title: How many web servers does it take if requests may always wait?
 needs:
   services: [{name: web, kind: stateless, demand: 4000/s, capacityPerNode: 1500/s, minimum: 60%}]

@@ -1,7 +1,7 @@
-# Analyses that run once a week; losing a few hours of them is no loss.
+# Analytics jobs run once a week, and losing a few hours of their work does not matter.
 #
-# Teaches that a job which can simply be run again needs neither standby nor second site: a backup and a script are enough.
-# Its twin: analytics-for-the-trading-floor.yaml.
+# A job that can simply be rerun needs neither a standby nor a second site. A backup and a rebuild script are enough.
+# Variant: analytics-for-the-trading-floor.yaml.
 title: What should the weekly analytics run on?
 needs:
   services: [{name: analytics, kind: batch}]

@@ -1,8 +1,8 @@
-# A server that is away for a day, once a year, does what is asked; there is money for a second one.
+# A server that is down for a day once a year meets the objectives, and the budget covers a second one.
 #
-# Teaches that the cheapest that is good enough and the best for the money are two answers, and that both are told: two servers that
-# fail by themselves are both away (24 h/8790 h)² of the time.
-# Its twin: a-budget-for-one.yaml.
+# The cheapest sufficient design and the best design within the budget can differ, and the plan reports both. Two servers that
+# fail independently are down together (24 h/8790 h)² of the time.
+# Variant: a-budget-for-one.yaml.
 title: What is the most that our budget buys?
 state: stateless
 node: {failures: {hardware: {life: {exponential: 1y}}}}

@@ -1,12 +1,12 @@
-# One of three web servers dies when two cannot carry the load.
+# One of three web servers fails at a time when two cannot carry the load.
 #
-# Teaches that redundancy in servers is not redundancy in capacity. A third of the requests fails until the dead server
-# is noticed; after that none fails at once, but two servers answer 2400 a second of 2600: a queue grows by 200 a second
-# until requests have waited 10 s and give up. Expect both thresholds to be missed, and 20 s until the queue is gone.
-# Try: --nodes 4, with which both are kept; or --demand 2300/s.
+# Redundant servers do not imply spare capacity. A third of the requests fail until the failure is detected. After that, two
+# servers handle 2400 of 2600 requests a second, so the queue grows by 200 a second until requests time out after 10 s. Expect
+# both thresholds to be missed, and the queue to take 20 s to drain.
+# Try: --nodes 4, which meets both thresholds; or --demand 2300/s.
 #
-# Source of the expectation: 2600/s − 2 × 1200/s = 200/s too many, 24 000 wait when the first give up, after 120 s; back at
-# three servers 1000/s are to spare.
+# Expected values: the excess load is 2600/s − 2 × 1200/s = 200/s, so 24,000 requests are queued when the first ones time out,
+# after 120 s. With three servers again, the spare capacity is 1000/s.
 title: One of three web servers dies at a busy hour - do the others carry the load?
 architecture: active-active
 nodes: 3

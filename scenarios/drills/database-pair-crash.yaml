@@ -1,12 +1,10 @@
-# A pair of databases behind one address: keepalived on the active one crashes.
+# A database pair behind a virtual IP address: keepalived crashes on the active node.
 #
-# Teaches what a crash costs compared with a farewell (database-pair-stopped.yaml): the standby waits until three
-# advertisements are missing, and its skew. Expect the address to move within 2.6 to 3.6 s, so that a goal of 3 s is
-# missed in most cases.
+# Unlike after a graceful stop (database-pair-stopped.yaml), the standby waits for three missed advertisements plus its skew time.
+# Expect the address to move after 2.6 to 3.6 s, which misses a 3 s threshold in most trials.
 # Try: --set version=3 --set advert=250ms, which brings it below a second.
 #
-# Source of the expectation: RFC 3768 - three intervals of 1 s and a skew of 156/256 s, less the age of the last
-# advertisement, which is anything up to 1 s.
+# Expected values: RFC 3768. Three intervals of 1 s plus a skew of 156/256 s, minus the age of the last advertisement (0 to 1 s).
 title: keepalived crashes on the active database - does the address move within 3 s?
 drill:
   platform: keepalived

@@ -1,16 +1,16 @@
-# A pair of databases behind one address: keepalived on the active one is stopped for maintenance.
+# A database pair behind a virtual IP address: keepalived is stopped for maintenance on the active node.
 #
-# Teaches that a farewell is worth two and a half seconds (compare database-pair-crash.yaml): the active node says that
-# it leaves, and the standby waits its skew alone. Expect 0.61 s every time, so that a goal of 1 s is kept.
-# Try: --set backupPriority=200, with which the standby waits 0.22 s.
+# A graceful stop saves two and a half seconds over a crash (database-pair-crash.yaml): the active node announces that it is
+# leaving, and the standby waits only for its skew time. Expect 0.61 s in every trial, which meets a 1 s threshold.
+# Try: --set backupPriority=200, which cuts the wait to 0.22 s.
 #
-# Source of the expectation: RFC 3768 - priority 0 makes the backup wait its skew, (256 − 100)/256 s.
+# Expected values: RFC 3768. After an advertisement with priority 0, the backup waits for its skew time, (256 − 100)/256 s.
 title: keepalived is stopped on the active database - does the address move within 1 s?
 drill:
   platform: keepalived
   fault: stop
   settings: {version: 2, advert: 1s, backupPriority: 100}
-# The address alone is asked about; its clients try anew each second (timeToClients).
+# The threshold covers only the address; clients retry every second (timeToClients).
 objectives: {rto: 1s, rtoAt: server}
 expect:
   - {figure: passed, equals: "true"}

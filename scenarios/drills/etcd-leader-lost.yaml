@@ -1,18 +1,19 @@
-# The machine of an etcd leader is cut off. How long can nothing be written?
+# The etcd leader's machine is cut off. How long are writes unavailable?
 #
-# Teaches that an election timeout of 1 s does not mean a second: followers wait 10 to 19 ticks of 100 ms. Expect 1.3 s in half of the
-# cases, and the goal of 5 s kept by far. They ask one another before they campaign (pre-vote, by default since etcd 3.5).
-# Try: --threshold 'ttr p95 < 2s' (kept), and then --set preVote=false, as etcd 3.4 is: when two campaign at once both have to wait again.
+# With an election timeout of 1 s, followers actually wait 10 to 19 ticks of 100 ms. Expect a median of 1.3 s, well within the 5 s
+# threshold. Followers poll each other before they campaign (pre-vote, the default since etcd 3.5).
+# Try: --threshold 'ttr p95 < 2s' (met), then add --set preVote=false, as in etcd 3.4: when two members campaign at once, both
+# have to wait again.
 #
-# Source of the expectation: etcd raft/raft.go draws the timeout among E to 2E − 1 ticks, the first of which began before
-# the fault; nobody can lead sooner than E − 1 ticks after it.
+# Expected values: etcd raft/raft.go draws the timeout from E to 2E − 1 ticks. The first tick began before the fault, so no member
+# can become leader sooner than E − 1 ticks after it.
 title: An etcd leader is lost - how long can nothing be written?
 drill:
   platform: etcd
   fault: partition
   settings: {members: 3, heartbeat: 100ms, election: 1s}
   trials: 2000
-# One client in three waits for the leader that is cut off, until its own time-out of 5 s (timeToClients).
+# One client in three waits for the isolated leader until its own 5 s timeout (timeToClients).
 objectives: {rto: 5s, rtoAt: server}
 expect:
   - {figure: passed, equals: "true"}

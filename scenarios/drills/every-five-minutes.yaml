@@ -1,10 +1,10 @@
-# A drill that never ends: every five minutes or so, somebody is struck.
+# A continuous chaos experiment: a fault is injected into one server about every five minutes.
 #
-# Teaches what a team sees that drills all the time: in a pool of five behind a load balancer nobody waits for a failover,
-# but a fifth of the requests fails until each dead server is noticed. Expect 10 s of that in every five minutes.
+# In a pool of five servers behind a load balancer there is no failover to wait for, but a fifth of the requests fail until each
+# failure is detected. Expect that for 10 s in every five minutes.
 # Try: --detection 2s, or kind: stop.
 #
-# Source of the expectation: one fault in 300 s on average, and a fifth of the requests of 10 s: 0.67 %.
+# Expected values: one fault per 300 s on average, each failing a fifth of the requests for 10 s: 0.67%.
 title: Somebody is struck every five minutes - what do users feel?
 architecture: active-active
 nodes: 5

@@ -1,12 +1,12 @@
-# A process hangs for two seconds, again and again, as garbage collection does.
+# A process freezes for a couple of seconds, as in a garbage collection pause.
 #
-# Teaches that a pause shorter than the detector's patience costs only itself, and one longer costs a failover: the pause of
-# 2.5 s falls between the two, so that it depends on when the last heartbeat came. Expect half of them to be noticed:
-# detection takes 3 s − U(0, 1 s), which is below 2.5 s in half of the cases.
-# Try: for: 1500ms, which nobody notices, or --detection '{heartbeat: {every: 1s, misses: 5}}'.
+# A pause shorter than the detection timeout costs only its own length; a longer one causes a failover. A pause of 2.5 s can go
+# either way, depending on when the last heartbeat arrived. Expect half of the pauses to be detected: detection takes 3 s − U(0,
+# 1 s), which is below 2.5 s half of the time.
+# Try: for: 1500ms, which is never detected, or --detection '{heartbeat: {every: 1s, misses: 5}}'.
 #
-# Source of the expectation: P(3 − U < 2.5) = 1/2. Outage 2.5 s when unnoticed, else detection and 5 s; mean
-# ½ · 2.5 s + ½ · (2.25 s + 5 s) = 4.875 s.
+# Expected values: P(3 − U < 2.5) = 1/2. The outage lasts 2.5 s if undetected, and otherwise the detection time plus 5 s. The mean
+# is ½ · 2.5 s + ½ · (2.25 s + 5 s) = 4.875 s.
 title: A process freezes for 2.5 s - is that a failover?
 architecture: active-passive
 nodes: 2

@@ -1,10 +1,10 @@
 # The active process is stopped for an update.
 #
-# Teaches what announcing a stop is worth: nobody has to wait until heartbeats are missed, so that only the takeover
-# is felt. Expect 5 s, against 7 to 8 s in node-shutdown.yaml.
+# An announced stop needs no missed heartbeats, so the outage is only the takeover time. Expect 5 s, compared with 7 to 8 s in
+# node-shutdown.yaml.
 # Try: kind: kill, which the host still reports, and kind: freeze, which it does not.
 #
-# Source of the expectation: detection at once, takeover 5 s.
+# Expected values: immediate detection and a takeover of 5 s.
 title: The active database is stopped for an update - how long is it away?
 architecture: active-passive
 nodes: 2

@@ -1,12 +1,12 @@
-# A cable that loses half of everything, for five minutes.
+# A faulty cable drops half of all packets for five minutes.
 #
-# Teaches that a detector which is quick to notice a death is quick to see one that did not happen: with half of the
-# heartbeats lost, three in a row are missed every 14 s on average, and each time a healthy node is shut out. Expect half
-# of the requests to fail until the first false alarm; it moves the service to the other server, where all is well.
-# Try: --detection '{heartbeat: {every: 1s, misses: 10}}', which expects a false alarm once in 34 min, at the price of
-# 10 s in a real failure.
+# A fast failure detector also has more false positives. With half of the heartbeats lost, three in a row are missed every 14 s on
+# average, and each time a healthy node is evicted. Expect half of the requests to fail until the first false positive moves the
+# service to the other server, which is unaffected.
+# Try: --detection '{heartbeat: {every: 1s, misses: 10}}', which gives one false positive in 34 min but takes 10 s to detect a
+# real failure.
 #
-# Source of the expectation: k losses in a row with probability p each take (1 − p^k)/((1 − p) p^k) heartbeats: 14 for 3.
+# Expected values: with loss probability p, k losses in a row take (1 − p^k)/((1 − p) p^k) heartbeats on average: 14 for k = 3.
 title: Half of the heartbeats are lost - who is taken for dead?
 architecture: active-passive
 nodes: 2

@@ -1,11 +1,12 @@
 # Both zones of a Kubernetes cluster are lost, one after the other.
 #
-# Teaches that Kubernetes moves the pods of a lost zone after five minutes, one node every ten seconds, but none at all while it sees
-# no node that works: it may be cut off itself. The pods start again where they were, once their zones are back.
-# Try: a third zone, {name: c, kind: zone, nodes: 3}. After six minutes the pods begin to move there.
+# Kubernetes evicts the pods of a lost zone after five minutes, one node every ten seconds. It evicts none while it sees no
+# healthy node, because the control plane itself may be isolated. The pods restart on their original nodes once the zones are
+# back.
+# Try: a third zone, {name: c, kind: zone, nodes: 3}. The pods begin to move there after six minutes.
 #
-# Sources: the node lifecycle controller of Kubernetes (handleDisruption: with all zones in full disruption evictions stop). That pods start
-# within 10 to 30 s is assumed.
+# Sources: the Kubernetes node lifecycle controller (handleDisruption: evictions stop when all zones are in full disruption). A
+# pod start-up time of 10 to 30 s is assumed.
 title: Both zones of a Kubernetes cluster are lost - where do the pods go?
 architecture: orchestrated
 pods: {count: 6, perNode: 4, need: 4}

@@ -1,13 +1,13 @@
-# The node of a pod with a volume is lost. How long until it runs elsewhere?
+# The node of a pod with a volume is lost. How long until the pod runs elsewhere?
 #
-# Teaches that it never does by itself. After 40 to 55 s the node counts as lost, after 300 s more its pods are to end, but nobody is
-# left there to end them: they stay Terminating, and the volume stays where it is wanted. Somebody has to delete the pod or the node,
-# after which it takes 6 more minutes until the volume is detached by force, or to say that the node is out of service.
-# Try: --set freedBy=outOfServiceTaint (about a minute and a half), freedBy=podDeleted (7 minutes), freedBy=storageDriver (Longhorn), and
+# It never moves on its own. The node is marked as lost after 40 to 55 s, and its pods are evicted 300 s later, but no kubelet is
+# left to stop them: they stay Terminating, and the volume stays attached. An operator must either mark the node out of service,
+# or delete the pod or the node and wait 6 more minutes for the volume to be force-detached.
+# Try: --set freedBy=outOfServiceTaint (about 90 s), freedBy=podDeleted (7 minutes), freedBy=storageDriver (Longhorn), and
 # workload=deployment, which has no volume.
 #
-# Source of the expectation: Kubernetes documentation, nodes (lease every 10 s, grace period 50 s, look every 5 s) and node shutdown
-# (non-graceful), KEP-2268.
+# Expected values: Kubernetes documentation on nodes (lease renewed every 10 s, grace period 50 s, checked every 5 s) and on
+# non-graceful node shutdown, KEP-2268.
 title: A node of Kubernetes is lost - how long until a pod with a volume runs elsewhere?
 drill:
   platform: kubernetes

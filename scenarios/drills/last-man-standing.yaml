@@ -1,11 +1,12 @@
-# Two of four nodes are lost, half a minute apart: corosync's last_man_standing, as on a cluster that shrinks at night.
+# Two of four nodes are lost 30 s apart, with corosync's last_man_standing, as in a cluster that scales down at night.
 #
-# Teaches that the second loss is a matter of time. Four votes need three; 10 s after the first loss was seen (the window) only
-# three votes are expected, of which two are a quorum, so the second loss is survived too. Both nodes stood by: nobody notices.
-# Expect no request to fail. Without lastManStanding two of four votes are no quorum, and the service stops.
-# Try: the second fault at 1min 8s, within the window, which stops the service too; hasim trace on this file, for the counts.
+# Surviving the second loss depends on its timing. Four votes need a quorum of three. 10 s after the first loss is detected (the
+# window), the expected votes drop to three and the quorum to two, so the cluster survives the second loss too. Both lost nodes
+# were standbys, so expect no request to fail. Without lastManStanding, two of four votes are not a quorum and the service stops.
+# Try: the second fault at 1min 8s, inside the window, which also stops the service; or hasim trace on this file, to see the vote
+# counts.
 #
-# Source: votequorum(5) of corosync 3.1, last_man_standing_window 10 000 ms; wait_for_all is on as Red Hat asks for it.
+# Source: votequorum(5) of corosync 3.1, last_man_standing_window 10,000 ms. wait_for_all is enabled, as Red Hat requires.
 title: Two of four nodes are lost one after the other - does the rest go on?
 architecture: active-passive
 nodes: 4

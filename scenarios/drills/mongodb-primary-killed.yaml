@@ -1,11 +1,11 @@
-# The primary of a MongoDB replica set is killed. How long is nothing written?
+# The primary of a MongoDB replica set is killed. How long are writes unavailable?
 #
-# Teaches that a refused connection hastens nothing: the others wait for the election timeout of 10 s from the last write they saw, and up
-# to 15 % more at random. Expect 10 to 11.5 s. Stopped in good order it hands over at once. One that freezes costs 21 s in one of four
-# trials: the new primary waits for its answer.
+# A refused connection does not speed up the election: the secondaries wait for the 10 s election timeout from the last write they
+# saw, plus a random offset of up to 15%. Expect 10 to 11.5 s. A primary that shuts down gracefully hands over immediately. A
+# frozen one costs 21 s in one trial of four, because the new primary waits for its response.
 # Try: --fault freeze, --fault stop, and --set election=5s.
 #
-# Source of the expectation: MongoDB manual (electionTimeoutMillis, heartbeatIntervalMillis; a median of at most 12 s),
+# Expected values: MongoDB manual (electionTimeoutMillis, heartbeatIntervalMillis; a median of at most 12 s),
 # replElectionTimeoutOffsetLimitFraction 0.15.
 title: The primary of a MongoDB replica set is killed - how long is nothing written?
 drill:

@@ -1,11 +1,11 @@
-# The active node is cut off from the other two. (Second drill of three: network partition.)
+# The active node is cut off from the other two. (Second of three basic drills: network partition.)
 #
-# Teaches the decision tree: can the servers communicate? If not, the side with a quorum goes on and the other one stops, so
-# that there are never two writers. It holds only because the old node stops (1 s) sooner than the new one starts (5 s).
-# Expect the service back 8 s after the cut, 4 s of which nobody serves, and no split-brain.
-# Try: hasim trace on this file, which tells the decisions; or quorum: majority, whose default takes longer to stop.
+# When the servers cannot communicate, the side with quorum continues and the other side stops, so there are never two writers.
+# This holds only because the old node stops (1 s) before the new one starts (5 s). Expect the service to be back 8 s after the
+# partition, with no active node for 4 s of that time, and no split-brain.
+# Try: hasim trace on this file, which shows each decision; or quorum: majority, whose default stop time is longer.
 #
-# Source of the expectation: seen after 3 s, stopped 1 s later, taken over 5 s after it was seen.
+# Expected values: detection after 3 s, the old node stops 1 s later, and the takeover completes 5 s after detection.
 title: The active node is cut off - does the quorum prevent a split-brain?
 architecture: active-passive
 nodes: 3

@@ -1,12 +1,13 @@
-# The server of the active database is switched off. (First drill of three: node shutdown.)
+# The active database server is powered off. (First of three basic drills: node shutdown.)
 #
-# Teaches that most of a failover is waiting to be sure: heartbeats come once a second, three must be missed, and so the
-# server is declared dead 2 to 3 s after it went; the standby then needs 5 s. Expect the service back within 8 s, and
-# 7.5 s of requests lost in ten minutes: 1.25 %.
-# Try: --detection '{heartbeat: {every: 250ms, misses: 3}}', which saves two seconds, or kind: stop, which saves them all.
+# A failover starts with waiting for the failure to be confirmed. Heartbeats are sent once a second and three must be missed, so
+# the server is declared dead after 2 to 3 s; the standby then needs 5 s. Expect the service to be back within 8 s, and 7.5 s of
+# requests to fail in ten minutes: 1.25%.
+# Try: --detection '{heartbeat: {every: 250ms, misses: 3}}', which saves two seconds, or kind: stop, which saves the whole
+# detection time.
 #
-# Source of the expectation: the last heartbeat came anything up to 1 s before the fault, so that detection takes
-# 3 s − U(0, 1 s), and recovery 5 s more.
+# Expected values: the last heartbeat arrived up to 1 s before the fault, so detection takes 3 s − U(0, 1 s), and recovery 5 s
+# more.
 title: The active database server is switched off - is the service back within 10 s?
 architecture: active-passive
 nodes: 2

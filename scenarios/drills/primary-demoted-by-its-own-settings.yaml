@@ -1,13 +1,13 @@
-# Patroni is cut off from its etcd for 14.8 s. Nothing else is broken: does the healthy primary go on?
+# Patroni is cut off from etcd for 14.8 s, and nothing else fails. Does the healthy primary keep running?
 #
-# Teaches that a daemon does not always use the settings it is given. retry_timeout of 30 s was to bear just such a cut; with
-# a ttl of 30 s Patroni silently makes of it a loop_wait of 1 s and a retry_timeout of 14 s (loop_wait + 2 × retry_timeout must
-# not exceed ttl), so that it gives up before etcd is back, stops PostgreSQL, starts it as a standby and promotes it again.
-# Expect a demotion in every trial and about 12 s without writes, as was reported from production.
-# Try: --set ttl=60s --set retryTimeout=20s, with which the same cut is ridden out.
+# A daemon does not always use the configured values. A retry_timeout of 30 s was meant to tolerate such an interruption. But
+# loop_wait + 2 × retry_timeout must not exceed ttl, so with a ttl of 30 s Patroni silently uses a loop_wait of 1 s and a
+# retry_timeout of 14 s. It gives up before etcd is back, stops PostgreSQL, starts it as a standby and promotes it again. Expect a
+# demotion in every trial and about 12 s without writes, as reported from production.
+# Try: --set ttl=60s --set retryTimeout=20s, which tolerates the same interruption.
 #
-# Source of the expectation: patroni/config.py (_validate_and_adjust_timeouts), dcs/etcd.py (api_execute), ha.py (demote) of
-# Patroni 3.2 to 4.1; by hand, PostgreSQL stops in 5 to 14 s, starts in 2 to 2.7 s and is promoted in 0.1 to 0.3 s.
+# Expected values: patroni/config.py (_validate_and_adjust_timeouts), dcs/etcd.py (api_execute) and ha.py (demote) of Patroni 3.2
+# to 4.1. For the calculation, PostgreSQL stops in 5 to 14 s, starts in 2 to 2.7 s and is promoted in 0.1 to 0.3 s.
 title: A healthy primary loses its etcd for 14.8 s - does it go on?
 drill:
   platform: patroni

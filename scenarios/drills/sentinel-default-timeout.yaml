@@ -1,11 +1,11 @@
-# Redis Sentinel as it comes: does a killed master come back within 30 s?
+# Redis Sentinel with its default settings: is a killed master replaced within 30 s?
 #
-# Teaches that detection alone can break an RTO: down-after-milliseconds is 30 s unless told, the election comes after
-# it, and so every failover misses a goal of 30 s by a little. Clients that ask a sentinel are back up to a second later.
-# Try: --set downAfter=5s, with which 5.5 s are enough, and 6.6 s until clients are back.
+# Detection alone can exceed an RTO. down-after-milliseconds defaults to 30 s and the election follows it, so every failover
+# narrowly misses a 30 s threshold. Clients that query a Sentinel reconnect up to a second later.
+# Try: --set downAfter=5s, which gives a failover in 5.5 s, with clients back after 6.6 s.
 #
-# Source of the expectation: redis src/sentinel.c - subjectively down no sooner than down-after, then some ticks of the
-# timer, 53 to 100 ms each.
+# Expected values: redis src/sentinel.c. The master is subjectively down no sooner than down-after, followed by a few timer ticks
+# of 53 to 100 ms each.
 title: Redis Sentinel with its defaults - is a killed master replaced within 30 s?
 drill:
   platform: sentinel

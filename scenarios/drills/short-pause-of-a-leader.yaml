@@ -1,11 +1,11 @@
-# The machine of an etcd leader stands still for a moment. Does that cost a failover?
+# The etcd leader's machine pauses briefly. Does that cause a failover?
 #
-# Teaches that a pause costs a failover as soon as it lasts about as long as the election timeout: a machine paused for its snapshot, a
-# garbage collection, a switch that starts anew. At 1 s the members have a new leader after 1 to 2 s, so that a pause of 1.5 s is met by a
-# failover in most trials, and one of 800 ms in none. A longer timeout rides more of them out, and finds a lost leader later.
+# A pause (a VM snapshot, garbage collection, a switch restart) causes a failover once it lasts about as long as the election
+# timeout. With a timeout of 1 s, a new leader is elected after 1 to 2 s, so a pause of 1.5 s causes a failover in most trials and
+# one of 800 ms in none. A longer timeout tolerates more pauses but detects a lost leader later.
 # Try: --for 800ms, and --set election=3s.
 #
-# Source of the expectation: etcd raft/raft.go - nobody campaigns before 10 ticks of 100 ms, of which the first began before the fault.
+# Expected values: etcd raft/raft.go. No member campaigns before 10 ticks of 100 ms, the first of which began before the fault.
 title: An etcd leader stands still for 1.5 s - does that cost a failover?
 drill:
   platform: etcd

@@ -1,10 +1,10 @@
-# One of two database servers becomes slow: a worn disk, a noisy neighbour.
+# One of two database servers becomes slow, because of a worn disk or a noisy neighbour.
 #
-# Teaches that a slow node is worse than a dead one in that nobody notices. The active server keeps three quarters of its
-# power; its use goes from 60 to 80 %. Expect the mean latency to go from 1.67 to 4.44 ms, and no failover.
-# Try: speed: 50%, where the queue no longer ends.
+# Unlike a dead node, a slow node is not detected. The active server keeps three quarters of its speed, so its utilization rises
+# from 60% to 80%. Expect the mean latency to rise from 1.67 to 4.44 ms, and no failover.
+# Try: speed: 50%, at which the queue grows without bound.
 #
-# Source of the expectation: M/M/1, 1/(μ − λ): 1/(1500 − 900) s, and with three quarters 1/(1125 − 900) s = 4.44 ms.
+# Expected values: M/M/1, 1/(μ − λ): 1/(1500 − 900) s, and at three quarters of the speed 1/(1125 − 900) s = 4.44 ms.
 title: The active server becomes slow - does anybody notice?
 architecture: active-passive
 nodes: 2

@@ -1,10 +1,10 @@
-# The spare of an n+1 cluster fails, and an hour later one of the servers it was there for.
+# The spare of an N+1 cluster fails, and an active server fails an hour later.
 #
-# Teaches that n+1 survives one failure at a time: the second waits for the first repair, whoever it is. Expect the service
-# on the second server to be away until the spare is repaired: 2 h less the hour that has passed.
-# Try: --arch n+m --nodes 7, with which the second spare takes over in 20 s.
+# N+1 survives one failure at a time; a second failure has to wait for the first repair. Expect the second server's service to be
+# down until the spare is repaired: 2 h minus the hour that has already passed.
+# Try: --arch n+m --nodes 7, where the second spare takes over in 20 s.
 #
-# Source of the expectation: the spare is back after 2 h, the second server was lost after 1 h, and a takeover is 20 s.
+# Expected values: the spare is back after 2 h, the second server fails after 1 h, and a takeover takes 20 s.
 title: The spare is in repair when a server fails - how long is its service away?
 architecture: n+1
 nodes: 6

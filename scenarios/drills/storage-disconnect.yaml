@@ -1,10 +1,10 @@
-# The shared storage is gone for a minute. (Third drill of three: storage disconnect.)
+# The shared storage is unavailable for a minute. (Third of three basic drills: storage disconnect.)
 #
-# Teaches that a spare does not help against what both nodes need: the fault is seen, there is nobody to take over, and
-# the service is back when the storage is, plus its start. Expect 60 s and 5 s.
-# Try: target: primary, where only one node loses its paths; then the standby takes over.
+# A standby does not help when a dependency of both nodes fails. The fault is detected, but no node can take over, and the service
+# restarts once the storage is back. Expect an outage of 60 s plus 5 s.
+# Try: target: primary, where only one node loses its storage paths and the standby takes over.
 #
-# Source of the expectation: the fault lasts 60 s, and taking up the service again 5 s.
+# Expected values: the fault lasts 60 s, and restarting the service takes 5 s.
 title: Shared storage is gone for a minute - does the database come back by itself?
 architecture: active-passive
 nodes: 2

@@ -1,10 +1,11 @@
-# Two nodes are cut apart, with neither quorum nor fencing.
+# Two nodes are partitioned, with neither quorum nor fencing.
 #
-# Teaches what quorum and fencing are for: each node believes the other one dead and writes. No request fails and no
-# alarm sounds, which is the trouble. Expect two writers from 8 s after the cut until the network is back and seen.
+# Each node considers the other dead and accepts writes. No request fails and no alert fires, which makes split-brain dangerous.
+# Expect two writers from 8 s after the partition starts until its end is detected.
 # Try: nodes: 3 with quorum: majority; or fencing: {action: 2s, delay: {uniform: [0s, 5s]}}.
 #
-# Source of the expectation: seen after 3 s, taken over 5 s later; the heal after 2 min is seen 3 s late: 115 s.
+# Expected values: detection after 3 s and takeover 5 s later. The partition heals after 2 min, which is detected 3 s
+# later: 115 s.
 title: Two nodes are cut apart without quorum or fencing - who writes?
 architecture: active-passive
 nodes: 2

@@ -1,12 +1,14 @@
-# Four Sentinels agree with a quorum of two, and two of them die with the master.
+# Four Sentinels have a quorum of two, and two of them die together with the master.
 #
-# Teaches that quorum and majority are two things: two Sentinels are enough to agree that the master is down, but a failover takes the
-# votes of three of four. So it is detected in a second, and nothing happens. Whoever voted in vain is barred for twice
-# failover-timeout, six minutes; when one of the dead is back after 90 s it is not barred, but finds replicas that were without
-# a master for longer than ten times down-after, promotes none of them, and six more minutes begin. Expect seven and a half.
-# Try: downAfter: 30s, the default, with which the one that is back promotes after 30 s; or three Sentinels instead of four.
+# Quorum and majority are different thresholds. Two Sentinels can agree that the master is down, but a failover needs three of the
+# four votes. The failure is therefore detected in a second, and nothing happens. A Sentinel that voted in a failed election
+# cannot retry for twice failover-timeout, or six minutes. When one of the dead Sentinels returns after 90 s it may start an
+# election, but the replicas have been without a master for more than ten times down-after, so it promotes none of them and
+# another six minutes begin. Expect seven and a half minutes.
+# Try: downAfter: 30s, the default, with which the returning Sentinel promotes a replica after 30 s; or three Sentinels instead of
+# four.
 #
-# Source of the expectation: redis 7.0 src/sentinel.c (sentinelGetLeader, sentinelVoteLeader, sentinelSelectSlave), and real
+# Expected values: redis 7.0 src/sentinel.c (sentinelGetLeader, sentinelVoteLeader, sentinelSelectSlave), and measurements of real
 # daemons with a failover-timeout of 10 s (test/fixtures/sentinelMembers.csv).
 title: Two of four Sentinels die with the master - when is there a new one?
 drill:

@@ -1,12 +1,13 @@
-# The active node of three is cut off, and there is no fence device: SBD without a disk, a watchdog in each node.
+# The active node of three is cut off. There is no fence device, only diskless SBD with a watchdog in each node.
 #
-# Teaches what self-fencing costs: nobody can be asked whether the lost node is off, so the others wait until its watchdog must
-# have done it, twice the watchdog's time to be safe. Here the node hangs when it is told to stop (stop: 10min), which is what
-# fencing is for; its watchdog resets it 5 s after it lost the quorum, and the others take over 5 s later than that.
-# Expect 18 s from the cut to the service being back, 10 s of which nobody serves, and no split-brain.
-# Try: without fencing (two writers for minutes); hasim trace on this file; nodes: 2, where a watchdog is refused with twoNode.
+# With self-fencing, nothing confirms that the lost node is off, so the others wait twice the watchdog timeout to be safe. Here
+# the node hangs when asked to stop (stop: 10min), which is the case that fencing exists for. Its watchdog resets it 5 s after it
+# loses quorum, and the others begin the takeover 5 s after that. Expect the service to be back 18 s after the partition, with no
+# active node for 10 s of that time, and no split-brain.
+# Try: remove fencing (two writers for minutes); hasim trace on this file; or nodes: 2, where a watchdog with twoNode is rejected.
 #
-# Source of the expectation: seen after 3 s, reset 5 s after that, relied on 10 s after it was seen, taken over in 5 s.
+# Expected values: detection after 3 s, the reset 5 s later, the reset assumed complete 10 s after detection, and a takeover of
+# 5 s.
 title: A node without quorum hangs - does its watchdog prevent a split-brain?
 architecture: active-passive
 nodes: 3

@@ -1,10 +1,10 @@
-# A zone of three is lost.
+# One of three zones is lost.
 #
-# Teaches what spreading over zones buys and what it does not: with two servers in each of three zones four are left, which
-# carry the load; but until the dead ones are noticed, 5 s, a third of the requests fails.
-# Try: zones with 3, 2 and 1 servers, and strike the largest.
+# With two servers in each zone, the remaining four carry the load. But a third of the requests fail during the 5 s until the lost
+# servers are detected.
+# Try: zones with 3, 2 and 1 servers, with the fault in the largest.
 #
-# Source of the expectation: 2 of 6 servers unseen for 5 s, of 600 s.
+# Expected values: the failure of 2 of 6 servers is undetected for 5 s out of 600 s.
 title: A zone is lost - do the other two carry on?
 architecture: active-active
 nodes: 6

@@ -1,8 +1,8 @@
-# A backup beside the server it protects is none.
+# A backup stored next to its server does not survive a fire.
 #
-# A server is rebuilt from last night's backup, which stands in the same room. A broken server costs 27 h of work at worst. The room
-# burns once in 99 years and is a year in the building; with it goes the backup, and nothing is left to recover from.
-# Try: in: cellar, and what the fire costs is 27 h of work too; with logs: 5min it is minutes.
+# A server is rebuilt from last night's backup, which is kept in the same room. A server failure loses at most 27 h of work. The
+# room burns down once in 99 years and takes a year to rebuild; the backup burns too, and nothing is left to restore.
+# Try: in: cellar, so that a fire also loses only 27 h of work; with logs: 5min it loses minutes.
 title: What is a backup worth in the room of its server?
 architecture: backup-and-restore
 node: {failures: {hardware: {life: {exponential: 10y}, repair: {exponential: 8h}}}}

@@ -1,7 +1,7 @@
-# A load balancer sends requests to a dead server until its checks have failed: no outage, and requests are lost all the same.
+# A load balancer keeps sending requests to a dead server until its health checks fail, so requests are lost without an outage.
 #
-# Four servers, one of which is lost every 50 days. Checks every 30 s that must fail twice take a minute to notice, and a quarter of the
-# requests is lost meanwhile: as much as an outage of 15 s, seven times a year, in a service that is never down.
+# One of four servers is lost every 50 days. Health checks run every 30 s and must fail twice, so detection takes a minute, during
+# which a quarter of the requests fail. That equals a 15 s outage seven times a year, in a service that is never down.
 # Try: detection: {exponential: 5s}.
 title: What is lost behind a load balancer that has not noticed?
 architecture: active-active

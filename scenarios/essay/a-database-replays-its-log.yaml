@@ -1,9 +1,10 @@
-# The recovery of a database takes as long as its log.
+# Database recovery time depends on the size of the log to replay.
 #
-# A pair shares a disk on a storage network. When the server with the database is lost, the other one starts in 30 s, has the disk after
-# 20 s more, and then replays what was written since the last checkpoint: up to 9 GB at 100 MB/s, 45 s on average and 90 s at worst. A
-# stateless service would have been back after the 30 s.
-# Try: log: 1GB, more frequent checkpoints, and 45 s become 5 s; log: 64GB, as for a busy database, and they are more than five minutes.
+# A pair shares a disk on a SAN. When the database server is lost, the other one starts in 30 s, attaches the disk in 20 s, and
+# then replays the log since the last checkpoint: up to 9 GB at 100 MB/s, or 45 s on average and 90 s at worst. A stateless
+# service would be back after the first 30 s.
+# Try: log: 1GB (more frequent checkpoints), which cuts 45 s to 5 s; or log: 64GB (a busy database), which takes more than five
+# minutes.
 title: Why does a database take longer to come back than its server?
 architecture: active-passive
 nodes: 2

@@ -1,9 +1,9 @@
-# A mean of 24 minutes a year may be eight hours once in twenty years.
+# A mean downtime of 24 minutes a year can be one eight-hour outage in twenty years.
 #
-# One server fails once in twenty years, and is repaired in eight hours. That is 24 minutes a year on average, which no year ever has:
-# nineteen of twenty have none, and one has a working day. Whoever watches it for a year sees 100 %, and so do most simulations of a
-# year, which is why hasim simulates until it has seen enough, and gives every figure an interval.
-# Try: --method crude --years 1 --replications 20, to see how little twenty years can say.
+# A server fails once in twenty years and takes eight hours to repair. No year has the average of 24 minutes: nineteen in twenty
+# have no downtime, and one loses a working day. One year of monitoring usually shows 100%, and so do most one-year simulations.
+# This is why hasim simulates until it has seen enough outages, and gives every figure a confidence interval.
+# Try: --method crude --years 1 --replications 20, to see how little twenty years of data show.
 title: What does a mean of 24 minutes a year look like?
 architecture: single
 node: {failures: {hardware: {life: {exponential: 20y}, repair: {exponential: 8h}}}}

@@ -1,9 +1,10 @@
-# No fence, no failover: a standby that cannot make sure that the other server is off does not take over.
+# No failover without fencing: a standby does not take over until it knows that the other server is off.
 #
-# Each server has its fence device on board, on the power supply of the server itself. When the operating system hangs, the device
-# switches the server off, and the standby serves at once. When the power supply fails, the device is dead too: nobody can tell
-# whether the server still writes, and the standby waits half an hour until a person has looked. Both happen once a year.
-# Try: without failsWith, as with a switched power strip outside the servers.
+# Each server has an on-board fence device that shares the server's power supply. When the operating system hangs, the device
+# powers the server off and the standby takes over immediately. When the power supply fails, the device fails too. The standby
+# cannot tell whether the server is still writing, and waits half an hour for an operator to check. Each failure happens once a
+# year.
+# Try: remove failsWith, as with an external switched PDU.
 title: What does it cost when a server takes its fence device along?
 architecture: active-passive
 nodes: 2

@@ -1,9 +1,9 @@
-# An operator's deletion defeats synchronous replicas.
+# Synchronous replicas do not protect against accidental deletion.
 #
-# Three members, and every write with a majority of them: no lost server loses a byte. Once a year somebody deletes what should have
-# stayed, and all three have deleted it in milliseconds. What is left is last night's backup, which is complete three hours after it
-# began: 27 h old at worst. The recovery point objective of five minutes is missed, whatever the number of replicas.
-# Try: backup: {every: 5min, takes: 10s}, log shipping kept apart from the cluster.
+# Three members commit every write to a majority, so a server failure loses no data. Once a year someone deletes data by mistake,
+# and all three apply the deletion within milliseconds. Only last night's backup remains; it takes three hours to complete, so it
+# is up to 27 h old. The five-minute RPO is missed with any number of replicas.
+# Try: backup: {every: 5min, takes: 10s}, for log shipping to storage outside the cluster.
 title: What do three replicas help against a deletion?
 architecture: quorum
 nodes: 3

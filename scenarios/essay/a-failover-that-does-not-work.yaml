@@ -1,10 +1,10 @@
-# A failover that works nearly always is down longest when it does not.
+# The rare failovers that fail cause most of the downtime.
 #
-# The other server takes over in half a minute. Once in forty times it does not, and the service is down until a person has found out
-# why, in an hour and a half, or the first server is repaired, in eight hours: that alone is nearly two minutes a failure, four times
-# what the takeovers that work cost.
-# Try: repair: 2min, as of a server that only has to boot: it takes its work back, and the same failover costs next to nothing;
-# coverage: 99.9%, or its twin zero-downtime-deployment.yaml, where nothing has to be taken over.
+# The standby takes over in 30 s. One failover in forty fails, and the service is down until an operator fixes it (90 minutes) or
+# the first server is repaired (eight hours). That adds nearly two minutes per failure on average, four times the cost of the
+# successful failovers.
+# Try: repair: 2min, for a server that only has to reboot and then resumes the service, so that a failed failover costs almost
+# nothing; coverage: 99.9%; or zero-downtime-deployment.yaml, which needs no takeover.
 title: What does a failover cost that works in 97.5 % of the cases?
 architecture: active-passive
 nodes: 2

@@ -1,9 +1,10 @@
-# A storage host that is down is not lost, and data that cannot be written is not lost either.
+# Unavailable data is not lost data: a storage host that is down usually comes back with its copy.
 #
-# Three copies, of which two must answer. A host is away for an hour in a hundred, and comes back with its copy. With two away at once
-# the data is out of reach, for two and a half hours a year, and nothing has to be restored from a backup. Who counted a host as lost
-# as soon as it is silent would copy terabytes for each restart.
-# Try: minimum: 1, which goes on with the last copy; down: {out: 10min}, which copies after ten minutes, as Ceph does.
+# There are three copies, and two must respond. Each host is down for one hour in a hundred and returns with its data. While two
+# hosts are down, two and a half hours a year, the data is unavailable, but nothing has to be restored from a backup. Treating
+# every silent host as lost would copy terabytes at each restart.
+# Try: minimum: 1, which keeps serving from the last copy; or down: {out: 10min}, which re-replicates after ten minutes, as Ceph
+# does.
 title: What does a storage cluster do while hosts are only away?
 architecture: single
 node: {failures: {hardware: {life: {exponential: 1000000000y}, repair: {exponential: 1h}}}}

@@ -1,8 +1,8 @@
-# A database that does not start again keeps its standby waiting, as long as its agent lives.
+# A database that cannot restart delays the failover for as long as its agent holds the lease.
 #
-# A lost server is taken over after half a minute. But when only the database dies, its agent renews the lease and tries to start it again,
-# for five minutes where nobody has set another time. The smaller failure, once a year like the larger one, is down ten times as long.
-# Try: restart: {exponential: 30s}, a shorter patience (Patroni: primary_start_timeout).
+# A lost server is replaced after 30 s. When only the database dies, its agent keeps renewing the lease and tries to restart it,
+# by default for five minutes. Both failures happen once a year, and the smaller one causes ten times the downtime.
+# Try: restart: {exponential: 30s}, a shorter timeout (Patroni: primary_start_timeout).
 #
 # Source of the five minutes: Patroni, "Dynamic configuration settings", primary_start_timeout, 300 s.
 title: Why does a dead database cost more than a dead server?

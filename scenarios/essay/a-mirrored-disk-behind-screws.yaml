@@ -1,9 +1,9 @@
-# A mirrored disk saves the data, and not the hour it takes to replace one.
+# Mirrored disks protect the data, but without hot swap a replacement still takes the server down.
 #
-# A small server has two mirrored disks, each of which fails once in five years, and no bays at its front. When one fails, the server runs on
-# until the new disk is there a day later; then it is opened, which takes an hour. With a single disk it would be down for the eight hours
-# of a repair, at a moment nobody has chosen.
-# Try: without nodeDown, as with disks that can be changed while the server runs; or architecture: active-passive with nodes: 2.
+# A small server has two mirrored disks, each failing once in five years, and no hot-swap bays. When a disk fails, the server
+# keeps running until the new disk arrives a day later, and is then down for an hour. With a single disk it would have eight hours
+# of unplanned downtime.
+# Try: remove nodeDown, as with hot-swappable disks; or architecture: active-passive with nodes: 2.
 title: What do mirrored disks save if the server must be opened to replace one?
 architecture: single
 node:

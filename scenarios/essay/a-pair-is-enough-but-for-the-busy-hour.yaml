@@ -1,9 +1,9 @@
-# A ticket shop with two servers needs both for one hour a day.
+# A ticket shop with two servers needs both of them for one hour a day.
 #
-# Tickets are sold from 23 to 24 h: 160 orders a second, of which one server does 100; at any other time there are 16. A server that breaks
-# at noon takes nothing down, until tickets are sold. Judged by its busiest hour alone the shop would be down for 4.8 days a year; it is for
-# 5.2 hours, nearly all of them hours in which tickets should have been sold.
-# Try: --nodes 3, which leaves 3 minutes; or a repair within 4 h, which halves it.
+# Tickets are sold from 23:00 to 24:00 at 160 orders a second, and one server handles 100. At all other times there are 16. A
+# server that fails at noon causes no outage until the sale begins. Assuming peak load all day gives 4.8 days of downtime a year;
+# the real figure is 5.2 hours, nearly all of it during the sale.
+# Try: --nodes 3, which leaves 3 minutes; or a repair within 4 h, which halves the downtime.
 title: How often is a shop down that needs both servers for an hour a day?
 architecture: active-active
 nodes: 2

@@ -1,9 +1,9 @@
-# A pair that fails over on every crash is down longer than one server that restarts its process.
+# A pair that fails over on every crash has more downtime than one server that restarts the process.
 #
-# A process crashes every 90 days. A takeover by the other server takes 30 s, and the process alone would have been back after ten. So
-# it hardly matters that one takeover in forty does not work: the first server is up again by then, and goes on.
-# Try: takeoverFailed: waits for a person, as where nothing looks for the first server any more: five times as much downtime.
-# Its twins: one-node-that-restarts.yaml, with one server, and restart-first-then-fail-over.yaml, which has the best of both.
+# A process crashes every 90 days. A takeover takes 30 s, while a restart would take 10 s. It hardly matters that one takeover in
+# forty fails, because the first server is up again by then and resumes the service.
+# Try: takeoverFailed: waits for a person, for a cluster that never falls back to the first server: five times the downtime.
+# Compare with one-node-that-restarts.yaml (one server) and restart-first-then-fail-over.yaml (the best of both).
 title: Does a pair that fails over on every crash beat a restart?
 architecture: active-passive
 nodes: 2

@@ -1,7 +1,8 @@
-# Where every write waits for the standby, the loss of the standby stops the service.
+# With synchronous replication, a failure of the standby stops the service.
 #
-# Nothing is ever lost at a failover, as the standby has all of it. But when the standby itself fails, once a year, writes wait for a
-# minute until it is given up. An asynchronous one would fail unnoticed, and cost some seconds of data at each failover instead.
+# A failover never loses data, because the standby has every write. But when the standby fails, once a year, writes block for a
+# minute until it is dropped. An asynchronous standby would fail without affecting users, but would lose a few seconds of data at
+# each failover.
 # Try: replication: {mode: async, lag: 5s}.
 title: What does a standby cost that every write waits for?
 architecture: active-passive

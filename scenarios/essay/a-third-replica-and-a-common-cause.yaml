@@ -1,10 +1,10 @@
-# Where one failure in twenty is shared, a third replica buys almost nothing.
+# When one failure in twenty has a common cause, a third replica gains almost nothing.
 #
-# Each server fails once in 10 000 hours and one person repairs one in ten. If each failed by itself, a pair would be down for a minute a
-# year and three servers for a fifth of a second. But one failure in twenty has a cause that strikes all of them at the same moment: the
-# same firmware, the same heat, the same mistake (beta factor, IEC 61508-6). That costs 26 minutes a year, with two, three or ten servers.
-# What helps is another cause: other firmware, another room.
-# Try: --nodes 2 (a minute more), or beta: 0%.
+# Each server fails once in 10,000 hours, and one technician repairs it in 10 hours. With independent failures, a pair would be
+# down for a minute a year and three servers for a fifth of a second. But one failure in twenty hits all servers at once: the same
+# firmware, the same heat, the same mistake (beta-factor model, IEC 61508-6). That costs 26 minutes a year with two, three or ten
+# servers. Only diversity helps: different firmware, a different room.
+# Try: --nodes 2 (one minute more), or beta: 0%.
 title: What is a third replica worth when one failure in twenty is shared?
 architecture: active-active
 nodes: 3

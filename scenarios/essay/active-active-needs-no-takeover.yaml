@@ -1,9 +1,9 @@
-# Where both servers are at work nothing has to be taken over, and the second one is of use every day.
+# Active-active needs no takeover, and the second server is useful every day.
 #
-# Two servers share 80 requests a second, of which each could answer 100. When one is lost, half of the requests go to it for ten seconds,
-# and then none: no outage, unless both are lost at once. Meanwhile one request in a hundred takes longer than 50 ms, where
-# one server by itself would keep it waiting for nearly a quarter of a second.
-# Try: its twin active-passive-takes-a-moment.yaml, in which the second server waits.
+# Two servers share 80 requests a second, and each can handle 100. When one is lost, half of the requests are still sent to it for
+# ten seconds, but there is no outage unless both are lost. In normal operation the 99th percentile of latency is 50 ms, compared
+# with nearly a quarter of a second on one server.
+# Compare with active-passive-takes-a-moment.yaml, where the second server is a standby.
 title: What does a lost server cost where both are at work?
 architecture: active-active
 nodes: 2

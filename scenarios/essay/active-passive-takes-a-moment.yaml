@@ -1,8 +1,8 @@
-# A standby needs a moment to take over, and until then it is of no use.
+# A standby takes time to take over, and does no useful work until then.
 #
-# The same two servers as in the twin, the same failures and the same 80 requests a second, but one of them answers all. When it is lost
-# the service is down for 40 s: ten until that is noticed, thirty until the other one has taken over.
-# Try: takeover: {exponential: 5s}, or its twin active-active-needs-no-takeover.yaml.
+# The servers, failures and 80 requests a second are those of active-active-needs-no-takeover.yaml, but one server handles all
+# requests. When it is lost, the service is down for 40 s: 10 s for detection and 30 s for the takeover.
+# Try: takeover: {exponential: 5s}.
 title: What does a lost server cost where the other one waits?
 architecture: active-passive
 nodes: 2

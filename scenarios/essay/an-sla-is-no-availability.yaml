@@ -1,9 +1,9 @@
-# An SLA says when money is paid back, not how often a service fails, and two copies do not square what they share.
+# An SLA defines when credits are paid, not how often a service fails, and redundancy does not cover a shared dependency.
 #
-# Each of two providers names 99.9 %. Either can run the shop, so one would like to say 99.9999 %, but users of both sign in at a third
-# one, who names 99.95 %: that is the ceiling, for two copies or ten. None of the three figures was measured: they are the point
-# from which on there is a credit, and a provider may well be worse and pay, or far better.
-# Try: sign-in: {availability: 99.99%}, or your own log of outages in the place of each.
+# Two providers each promise 99.9%. Either can run the shop, which suggests 99.9999%. But users of both sign in through a third
+# provider that promises 99.95%, and that is the upper limit with two copies or ten. None of the three figures is a measurement.
+# They are thresholds for credits, and a provider may do much better, or do worse and pay.
+# Try: sign-in: {availability: 99.99%}, or replace each figure with one from your own outage history.
 title: What do three SLAs come to?
 stack:
   services:

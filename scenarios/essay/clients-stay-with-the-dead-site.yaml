@@ -1,10 +1,10 @@
-# Clients stay with a dead site until its name has expired.
+# Clients keep using a failed site until its DNS record expires.
 #
-# Two sites share the requests, and each is lost every 1000 h for five hours. Three health checks, 30 s apart, find that out after 90 s, and
-# the name service answers with the other site from then on. But clients ask it again only when what they know has expired, after five
-# minutes more. So each lost site takes half of the requests along for six minutes: 55 min of requests a year, where both sites
-# at once are lost for 13 min.
-# Try: redirect: {exponential: 30s}, a name that lives shorter; or 5h, programs that look a name up once and keep it (as Java may).
+# Two sites share the requests, and each is lost every 1000 h for five hours. Three health checks, 30 s apart, detect the failure
+# after 90 s, and DNS then returns the other site. But clients query DNS again only when their cached record expires, up to five
+# minutes later. Each site failure therefore loses half of the requests for six minutes. That is 55 min of requests a year, while
+# both sites are down together for only 13 min.
+# Try: redirect: {exponential: 30s} for a shorter TTL; or 5h, for programs that resolve a name once and cache it (as Java may).
 title: How long do clients go on asking a lost site?
 architecture: multi-site
 nodes: 2

@@ -1,8 +1,9 @@
-# Disaster recovery survives the room, more slowly than a failover and far sooner than the room.
+# Disaster recovery survives the loss of a room. It is slower than a failover, but much faster than repairing the room.
 #
-# The same two servers, one in each of two rooms. A person needs three quarters of an hour to decide, the steps take a quarter. A
-# lost room costs an hour instead of a day and a half; a lost server too costs that hour, as nothing fails over inside a room.
-# Try: nodes: 4, two in each room, for both: a server then costs seconds, and a room an hour.
+# The two servers of ha-in-one-room.yaml are placed in separate rooms. An operator takes 45 minutes to decide, and the recovery
+# steps take 15. A room failure costs an hour instead of a day and a half. A server failure costs the same hour, because there is
+# no failover within a room.
+# Try: nodes: 4, two in each room. A server failure then costs seconds, and a room failure an hour.
 title: Does a copy in another room survive the room?
 architecture: hot-standby
 nodes: 2

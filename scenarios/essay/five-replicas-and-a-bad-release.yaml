@@ -1,8 +1,8 @@
-# Five replicas stop with the same bad release as two do.
+# A bad release takes down five replicas as easily as two.
 #
-# Servers fail once in two years, and of five three are enough: that costs a minute a year at most. Once a year a release goes out to
-# all of them that does not work. It is noticed after a quarter of an hour and taken back in half an hour, and no replica helps: three
-# quarters of an hour a year. What helps is a release that reaches one replica first.
+# Servers fail once in two years and three of five are enough, which costs at most a minute a year. Once a year a bad release is
+# deployed to all of them. It takes 15 minutes to detect and 30 to roll back, and no replica helps: 45 minutes a year. A canary
+# release, which reaches one replica first, does help.
 # Try: nodes: 7, or disruptions: [{kind: release, every: 10y}].
 title: What do five replicas help against a bad release?
 architecture: active-active

@@ -1,7 +1,7 @@
-# Five replicas in one rack are no better than three: the rack decides.
+# Five replicas in one rack are no better than three, because rack failures dominate.
 #
-# Five members of which three must agree, in one rack that fails once in two years for three hours. Its 3 h of 17 535 are
-# nearly all of the downtime, as with three. The twin of this has three of them: the rack's part is the same.
+# Five members with a quorum of three share a rack that fails once in two years for three hours. Those 3 h in 17,535 are nearly
+# all of the downtime, and they are the same in three-replicas-in-one-rack.yaml.
 # Try: three racks, as in three-zones-survive-one.yaml.
 title: What are five replicas in one rack worth?
 architecture: quorum

@@ -1,9 +1,9 @@
-# Fraud detection is back after a minute and up to date after five.
+# A fraud detection service is back after one minute, but takes five to catch up.
 #
-# A server that fails is replaced within a minute by its standby, which goes on with the same history. Payments have waited meanwhile, and
-# more come in: a server that is busy for 80 % of the time has a fifth of it left to catch up with them, four minutes for each minute
-# of outage. For the payment that waits longest nothing is over when the service is up.
-# Try: capacityPerNode: 2000/s (two thirds of a minute instead of four), or a takeover of 10 min.
+# A standby with the same history replaces a failed server within a minute. Payments queue up meanwhile, and more keep arriving.
+# At 80% utilization only a fifth of the capacity is free for the backlog, so each minute of outage takes four minutes to clear.
+# Queued payments are still delayed after the service is up.
+# Try: capacityPerNode: 2000/s (40 seconds instead of four minutes), or a takeover of 10 min.
 title: How long after an outage is fraud detection up to date?
 architecture: active-passive
 nodes: 2

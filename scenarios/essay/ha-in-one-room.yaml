@@ -1,8 +1,8 @@
-# High availability inside one room does not survive the room.
+# High availability within one room does not survive the loss of the room.
 #
-# Two servers that fail over in half a minute stand in one room, which overheats once in two years and is back after a day and a half.
-# Nearly all of the downtime is the room's: 36 h of 17 532, 0.2 %, which no third server would lessen.
-# Try: its twin dr-in-another-room.yaml, which gives up minutes to win back days.
+# Two servers that fail over in 30 s share a room that overheats once in two years and is back after a day and a half. The room
+# causes nearly all of the downtime: 36 h in 17,532, or 0.2%. A third server would not reduce it.
+# Compare with dr-in-another-room.yaml, which accepts minutes of downtime to save days.
 title: Does a pair in one room survive the room?
 architecture: active-passive
 nodes: 2

@@ -1,8 +1,8 @@
-# Heartbeats cost little: a third of a percent of what a server can do.
+# Heartbeats cost little: a third of a percent of a server's capacity.
 #
-# Four servers of 1500 requests a second send one another a heartbeat a second, which costs each of them five of these: what it sends
-# and what it answers. 1495 a second are left; four carry the demand of 4000 as before, and so do three.
-# Try: heartbeats every 10 ms, which cost a third of a server: capacityPerNode: 1000/s.
+# Four servers, each handling 1500 requests a second, exchange one heartbeat a second. Sending and answering them costs each
+# server five requests a second, which leaves 1495. Four servers still carry the demand of 4000, and so do three.
+# Try: capacityPerNode: 1000/s, for heartbeats every 10 ms, which cost a third of a server.
 title: What do heartbeats cost a service?
 architecture: active-active
 nodes: 4

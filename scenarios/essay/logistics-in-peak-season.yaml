@@ -1,9 +1,9 @@
-# A logistics system that can lose a server all year fails in peak season.
+# A logistics system that tolerates a server failure for most of the year fails in peak season.
 #
-# Four servers plan deliveries, 100 a second each. From January to October 160 a second are asked for, and two servers do that; in
-# November and December it is 320, and three no longer keep up. The same broken server that nobody notices in June holds parcels up
-# in December, so that the two months have nearly all of the time in which plans come too late.
-# Try: nodes: 5, which is enough for the peak and one server more. (With --method crude: what waits is simulated, not solved.)
+# Four servers each plan 100 deliveries a second. From January to October the demand is 160 a second, which two servers can
+# handle. In November and December it is 320, which three cannot. A server failure that goes unnoticed in June delays parcels in
+# December, so these two months account for nearly all late plans.
+# Try: nodes: 5, enough for the peak plus one spare. (Use --method crude: the backlog is simulated, not solved.)
 title: When does an AI that plans deliveries fail?
 architecture: active-active
 nodes: 4

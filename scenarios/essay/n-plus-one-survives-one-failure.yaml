@@ -1,9 +1,9 @@
 # N+1 survives one failure, not two.
 #
-# Five services on five servers, with a sixth for whichever is lost. One lost server is no outage; of two, one waits for a repair. Servers
-# are in repair for eight hours of a thousand: two of six at once for a part in a thousand of the time, and that is what the
-# five have left of downtime between them. Without the sixth it would be forty times as much.
-# Try: its drill ../drills/spare-struck-first.yaml, or architecture: n+m and nodes: 7.
+# Five services run on five servers, with a sixth as a spare. One lost server causes no outage; with two lost, one service waits
+# for a repair. Each server is under repair for eight hours in a thousand, so two of six are down together for 0.1% of the time,
+# which is the combined downtime of the five services. Without the spare it would be forty times as much.
+# Try: the drill ../drills/spare-struck-first.yaml, or architecture: n+m with nodes: 7.
 title: How many failures does one spare survive?
 architecture: n+1
 nodes: 6

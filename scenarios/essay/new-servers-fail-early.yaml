@@ -1,9 +1,9 @@
-# A new server is not one that has run for years.
+# Infant mortality: a new server does not fail at the same rate as one that has run for years.
 #
-# Of servers that fail once in five years on average, those with early failures (Weibull, shape 0.5) fail within the first year nearly
-# one time in two, those without any memory (exponential) one time in five. Over the long run both fail equally often, and in a large
-# fleet of all ages nobody could tell them apart.
-# Try: life: {exponential: 5y}, or shape: 3, which wears out: 0.6 % in the first year.
+# Take servers with an MTBF of five years. With early failures (Weibull, shape 0.5), nearly half fail in the first year; with a
+# constant failure rate (exponential), one in five does. In the long run both fail equally often, and in a large fleet of mixed
+# ages they are indistinguishable.
+# Try: life: {exponential: 5y}, or shape: 3 for wear-out: 0.6% in the first year.
 title: How probable is a failure in the first year?
 architecture: single
 node: {failures: {hardware: {life: {weibull: {mean: 5y, shape: 0.5}}, repair: {exponential: 8h}}}}

@@ -1,8 +1,8 @@
-# Who counts on new servers when a zone is lost gets none: everybody else asks for them too.
+# Auto scaling cannot launch servers during a zone outage, because every other customer is asking for them too.
 #
-# Six replicas fill three servers, one in each zone, and five must serve. A lost server is replaced in three minutes on any other day; a
-# lost zone is back after six hours, and until then no launch works. The service is down whenever any zone is.
-# Try: its twin room-kept-for-the-loss-of-a-zone.yaml, which needs no launch.
+# Six replicas fill three servers, one in each zone, and five must be up. Normally a lost server is replaced in three minutes. A
+# lost zone is back after six hours, and no launch succeeds until then, so the service is down whenever any zone is.
+# Compare with room-kept-for-the-loss-of-a-zone.yaml, which needs no launch.
 title: Does auto scaling save a service from the loss of a zone?
 architecture: orchestrated
 nodes: 3

@@ -1,8 +1,8 @@
 # One server that restarts its process in ten seconds beats a pair that fails over on every crash.
 #
-# The process crashes every 90 days and is restarted up to three times. Nine restarts of ten help; after the third that did not, a
-# person needs 90 minutes. That is 18.5 s of each crash, where the pair loses 32 s.
-# Try: its twins a-pair-that-fails-over-on-every-crash.yaml and restart-first-then-fail-over.yaml.
+# The process crashes every 90 days and is restarted up to three times. Nine restarts in ten succeed; after three failed ones, an
+# operator needs 90 minutes. A crash costs 18.5 s on average, compared with 32 s for the pair.
+# Compare with a-pair-that-fails-over-on-every-crash.yaml and restart-first-then-fail-over.yaml.
 title: What does a crash cost where the process is restarted in place?
 architecture: single
 node:

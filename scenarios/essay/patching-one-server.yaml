@@ -1,8 +1,8 @@
-# On one server planned work is an outage.
+# On a single server, planned maintenance is an outage.
 #
-# A server that stands alone is patched once a month, for ten minutes: two hours a year for which nobody can be blamed. They count as
-# downtime all the same, and are told apart from what fails: 8 h in 10 years.
-# Try: its twin zero-downtime-deployment.yaml, which has a second server.
+# The server is patched once a month for ten minutes, or two hours a year. This counts as downtime, and is reported separately
+# from the unplanned downtime of 8 h in 10 years.
+# Compare with zero-downtime-deployment.yaml, which has a second server.
 title: Is a service down while its server is patched, if there is one?
 architecture: single
 node: {failures: {hardware: {life: {exponential: 10y}, repair: {exponential: 8h}}}}

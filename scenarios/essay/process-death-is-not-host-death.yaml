@@ -1,9 +1,9 @@
-# The death of a process is seen in a second, that of its host in twenty, and a node that works badly only when somebody complains.
+# A dead process is detected in a second, a dead host in twenty, and a gray failure only when someone complains.
 #
-# A dead process closes its connections, and whoever is connected knows; a dead host says nothing, and only a time-out tells. A gray
-# failure, half of the packets lost or a disk that answers late, keeps the heartbeats going. Each strikes once a year and is taken over
-# in ten seconds, and yet the first costs 11 s a year, the second 30 s and the third an hour.
-# Try: gray: {detection: {exponential: 1min}}, which a check of real requests gives.
+# A dead process closes its connections, so its peers know at once. A dead host is silent and is detected only by a timeout. A
+# gray failure, such as 50% packet loss or a slow disk, does not stop the heartbeats. Each happens once a year and has a takeover
+# of ten seconds, yet the first costs 11 s a year, the second 30 s and the third an hour.
+# Try: gray: {detection: {exponential: 1min}}, as with a health check that sends real requests.
 title: Does it matter how a node fails?
 architecture: active-passive
 nodes: 2

@@ -1,7 +1,8 @@
-# Storage with three copies and nothing in front of them is no single point.
+# Storage with three copies and no single gateway is not a single point of failure.
 #
-# The same pair on three hosts that hold the data together and survive two of their losses. A host is lost once in five years and its
-# copy whole again six hours later, each by itself; all three at once is a matter of ages, and a takeover as short as before.
+# The pair of shared-storage-is-a-single-point.yaml keeps its data on three hosts and survives the loss of two. Each host fails
+# independently once in five years, and its copy is rebuilt six hours later. Losing all three at once is extremely rare, and a
+# takeover is as fast as before.
 # Try: survives: 0, as if there were one copy.
 title: What does redundant storage cost a pair that shares it?
 architecture: active-passive

@@ -1,8 +1,9 @@
-# Four hours of repair take a day when nobody works at night.
+# A four-hour repair takes a day when technicians work only business hours.
 #
-# A server is repaired in four hours of work, by people who work eight hours on five days. It fails at any moment of the week, and is
-# back after 22 hours on average: most of the week is night and weekend. Of two servers both then wait for the same Monday.
-# Try: workingHours: {days: 7, hours: 12h}, or without workingHours.
+# A repair takes four hours of work, and technicians work eight hours a day, five days a week. The server can fail at any time and
+# is back after 22 hours on average, because most of the week is nights and weekends. With two servers, both may wait for the same
+# Monday.
+# Try: workingHours: {days: 7, hours: 12h}, or remove workingHours.
 title: How long does a repair of four hours take?
 architecture: single
 node: {failures: {hardware: {life: {exponential: 1000h}, repair: 4h}}}

@@ -1,9 +1,9 @@
-# Restart first, and fail over when that did not help: a second server is worth having for what a restart does not mend.
+# Restart first, then fail over: the second server covers what a restart cannot fix.
 #
-# As in the twins, a process crashes every 90 days and nine restarts of ten help. After the third that did not, the other server takes
-# over. Each crash costs 13.1 s: less than one server alone (18.5 s), and less than half of what a pair loses that fails over at once
-# (32 s).
-# Try: tries: 1, and the second server has to help a hundred times as often.
+# A process crashes every 90 days, and nine restarts in ten succeed. After three failed restarts, the other server takes over. A
+# crash costs 13.1 s on average: less than on one server (18.5 s, one-node-that-restarts.yaml), and less than half of what an
+# immediate failover costs (32 s, a-pair-that-fails-over-on-every-crash.yaml).
+# Try: tries: 1, and the second server is needed a hundred times as often.
 title: What does a crash cost where a restart is tried before the failover?
 architecture: active-passive
 nodes: 2

@@ -1,8 +1,9 @@
-# Room that is there before a zone is lost needs no launch: six replicas, and three servers with room for three each.
+# Static stability: spare capacity that exists before a zone outage needs no launch. Six replicas run on three servers that hold three each.
 #
-# As in the twin, a zone is lost once a year for six hours, and no server is launched meanwhile. The replicas of the lost server start
-# in the room that was kept free on the other two: only the loss of two zones at once takes the service down, a thousand times less.
-# Try: its twin no-launches-while-a-zone-is-lost.yaml, which has two thirds of the room.
+# A zone is lost once a year for six hours, and no server can be launched meanwhile. The lost replicas restart in the spare
+# capacity of the other two servers. Only the loss of two zones at once takes the service down, which gives a thousandth of the
+# downtime.
+# Compare with no-launches-while-a-zone-is-lost.yaml, which has two thirds of the capacity.
 title: What does room kept free save when a zone is lost?
 architecture: orchestrated
 nodes: 3

@@ -1,8 +1,8 @@
-# Shared storage lets a standby go on with the same data in half a minute, and is itself a single point of failure.
+# Shared storage lets a standby continue with the same data in 30 s, but is itself a single point of failure.
 #
-# A pair on a file server: when a server fails, the other one mounts the same data and serves after half a minute. When the file
-# server hangs, once a year and for ten minutes, neither can. Its ten minutes are most of the downtime.
-# Try: its twin redundant-storage-is-none.yaml, in which no one machine is in front of the data.
+# A pair keeps its data on a file server. When one server fails, the other mounts the data and serves after 30 s. When the file
+# server hangs, once a year for ten minutes, neither can serve. Those ten minutes are most of the downtime.
+# Compare with redundant-storage-is-none.yaml, where the data depends on no single machine.
 title: What does a file server cost a pair that shares it?
 architecture: active-passive
 nodes: 2

@@ -1,9 +1,8 @@
-# The way back to the first site is a second outage, and it is planned.
+# Failback to the first site is a second, planned outage.
 #
-# A site is lost once a year, and another one takes over within a minute. Half a day later the first one is back, and so is the
-# service, which stands still for 20 minutes while it moves: the plan for the way there saved half a day, and nobody wrote one for the
-# way back.
-# Try: recovery: {failback: never}, which stays where it is.
+# A site is lost once a year, and another takes over within a minute. Half a day later the first site is back, and the service is
+# down for 20 minutes while it moves there. The failover plan saved half a day, but nobody planned the failback.
+# Try: recovery: {failback: never}, which leaves the service where it is.
 title: What does it cost to move back?
 architecture: hot-standby
 nodes: 2

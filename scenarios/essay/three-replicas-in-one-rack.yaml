@@ -1,7 +1,7 @@
-# Five replicas in one rack are no better than three: the rack decides.
+# Three replicas in one rack are as good as five, because rack failures dominate.
 #
-# Three members of which two must agree, in one rack that fails once in two years for three hours. Its 3 h of 17 535 are
-# nearly all of the downtime; the rest is elections. The twin of this has five of them: the rack's part is the same.
+# Three members with a quorum of two share a rack that fails once in two years for three hours. Those 3 h in 17,535 are nearly all
+# of the downtime; the rest is elections. The rack causes the same downtime in five-replicas-in-one-rack.yaml.
 # Try: three racks, as in three-zones-survive-one.yaml.
 title: What are three replicas in one rack worth?
 architecture: quorum

@@ -1,8 +1,8 @@
-# Three zones survive the loss of one.
+# A service in three zones survives the loss of one.
 #
-# A service over three zones of which two can carry it. A zone is lost once in a year and for four hours; the service is down only
-# while two of three are. Two zones at once is the square of little: 0.00046 squared, three ways.
-# Try: need: 3, which is down whenever any zone is, one part in 730.
+# Any two of the three zones can carry the service. Each zone is lost once a year for four hours, and the service is down only
+# while two are lost together: 0.00046 squared, times three pairs of zones.
+# Try: need: 3, which is down whenever any zone is, 1/730 of the time.
 title: Does a service over three zones survive the loss of one?
 architecture: active-active
 nodes: 3

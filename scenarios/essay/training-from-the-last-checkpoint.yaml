@@ -1,8 +1,9 @@
-# With a checkpoint every hour a training job of five days takes five and a half.
+# With hourly checkpoints, a five-day training job takes five and a half days.
 #
-# The same thirty-two servers as in its twin, and the same interruptions, every 45 hours. The job goes on from its last checkpoint, so
-# that each costs half an hour of work; to write a checkpoint takes five minutes of each hour, which costs more.
-# Try: every: optimal (nearly three times the interval), asynchronous: true, or its twin training-without-checkpoints-starts-over.yaml.
+# Thirty-two servers are interrupted every 45 hours, as in training-without-checkpoints-starts-over.yaml. The job resumes from its
+# last checkpoint, so each interruption loses half an hour of work. Writing checkpoints takes five minutes of every hour, which
+# costs more.
+# Try: every: optimal (nearly three times the interval), or asynchronous: true.
 title: How long does a job of five days take with a checkpoint every hour?
 architecture: training
 nodes: 32

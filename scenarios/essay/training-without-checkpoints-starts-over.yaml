@@ -1,8 +1,8 @@
-# Without checkpoints a training job of five days takes twenty-five.
+# Without checkpoints, a five-day training job takes twenty-five days.
 #
-# Thirty-two servers fail once in two months each, so that something stops the job every 45 hours. The cloud puts another one in its
-# place, and ten minutes later the job runs; but it starts over, and only one run in fourteen lasts the five days that it needs.
-# Try: its twin training-from-the-last-checkpoint.yaml, or work: 10d (which takes a year).
+# Thirty-two servers each fail once in two months, so the job is interrupted every 45 hours. The cloud replaces the server and the
+# job runs again ten minutes later, but from the beginning. Only one attempt in fourteen lasts the five days it needs.
+# Try: work: 10d (which takes a year), or compare with training-from-the-last-checkpoint.yaml.
 title: How long does a job of five days take without checkpoints?
 architecture: training
 nodes: 32

@@ -1,8 +1,8 @@
-# Two servers that are 70 % busy are no redundancy: when one is lost the other one is overloaded.
+# Two servers at 70% utilization are not redundant: when one is lost, the other is overloaded.
 #
-# Each carries 1000 requests a second, and 1400 are asked for. One alone serves 71 % of them, below the 90 % that count as up. The
-# pair is down whenever either server is: twice as often as one server that could do it all.
-# Try: nodes: 3, which is N + 1.
+# Each handles 1000 requests a second, and the demand is 1400. One server alone serves 71% of it, below the 90% that counts as up.
+# The pair is down whenever either server is, twice as often as a single server with enough capacity.
+# Try: nodes: 3, which is N+1.
 title: Does a second server help when both are busy?
 architecture: active-active
 nodes: 2

@@ -1,8 +1,8 @@
-# Two racks of two and one, without a witness, stop with the larger rack.
+# Three members in two racks, without a witness, go down with the larger rack.
 #
-# Three members of which two must agree, two in one rack and one in the other. When the small rack is lost the two go on; when the
-# large one is, the one that is left has no majority and stops. So the service is as available as the large rack.
-# Try: a third rack, or a witness elsewhere, which survives either.
+# The quorum is two of three, with two members in one rack and one in the other. When the small rack is lost, the two continue.
+# When the large rack is lost, the remaining member has no majority and stops. The service is only as available as the large rack.
+# Try: a third rack, or a witness elsewhere, to survive the loss of either rack.
 title: What does a second rack help a majority of three?
 architecture: quorum
 nodes: 3

@@ -1,8 +1,8 @@
-# Two servers that were both off are back only when both are.
+# After both servers of a pair were down, the service returns only when both are back.
 #
-# With two_node either server may go on without the other, but after a full stop neither may begin without it (wait_for_all): it
-# could not tell a dead partner from one that serves beyond a cut line. So the pair is down three times as long as it has no server.
-# Try: waitForAll: false, with fencing that is sure to work; or a third vote: device: {algorithm: ffsplit, kind: cloud}.
+# With two_node either server may continue alone, but after a full stop neither may start alone (wait_for_all): it cannot tell a
+# dead peer from one that is serving behind a partition. The pair is therefore down three times as long as both servers are.
+# Try: waitForAll: false, with reliable fencing; or a third vote: device: {algorithm: ffsplit, kind: cloud}.
 title: What does wait_for_all cost a pair?
 architecture: active-passive
 nodes: 2

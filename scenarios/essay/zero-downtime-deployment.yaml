@@ -1,8 +1,8 @@
-# Where another server is at work, planned work is no outage.
+# With a second active server, planned maintenance is not an outage.
 #
-# Two servers of which one is enough are patched once a month, one after the other, for ten minutes each. The service is never down
-# for that. What the work does cost is redundancy: both servers are away once in 440 years, and would be once in 550 without it.
-# Try: its twin patching-one-server.yaml, which is the same work on a server that stands alone.
+# Two servers, either of which is enough, are patched one after the other once a month, for ten minutes each. This never takes the
+# service down, but it reduces redundancy: both servers are down together once in 440 years instead of once in 550.
+# Compare with patching-one-server.yaml, which applies the same maintenance to a single server.
 title: Is a service down while its servers are patched, if there are two?
 architecture: active-active
 nodes: 2

@@ -1,8 +1,8 @@
-# A web shop that needs eight services of its cloud to sell a ticket.
+# A web shop that needs eight cloud services to sell a ticket.
 #
-# Teaches that each is fine, and together they are not: no single one is down more than 9 h a year, the shop 38 h. No
-# replica of the shop itself helps: without any failure of its own it reaches 99.61 %.
-# Source: "Resulting service level and cost", Azure reliable web app pattern for .NET, which multiplies these to 99.56 %.
+# Serial dependencies add up: no single one is down more than 9 h a year, but the shop is down 38 h. More replicas of the shop do
+# not help: even if it never failed itself, it would reach only 99.61%.
+# Source: "Resulting service level and cost", Azure reliable web app pattern for .NET, which multiplies these figures to 99.56%.
 title: How available is a web shop with eight dependencies?
 stack:
   services:

@@ -1,11 +1,11 @@
-# A shop in a room of one's own, and a second one in a cloud that takes over when the room cannot serve.
+# A shop in an on-premises server room, and a second one in the cloud that takes over when the room is down.
 #
-# Teaches that the room is what matters, not the pairs in it: shop and database fail with it, for a day and a half every two
-# years, and no third server there would help. With the cloud beside it a year has about a minute without a shop.
-# Try: leave the sites out, and each pair looks hundreds of times better than it is.
+# The room determines the downtime, not the pairs in it: shop and database fail with it for a day and a half every two years, and
+# a third server there would not help. With the cloud as a fallback, the shop is down about a minute a year.
+# Try: remove the sites, and each pair looks hundreds of times better than it is.
 #
-# Sources: a room's failures are the preset (Dean); the cloud's figures are what its provider names, the length of its outages assumed.
-# That users are sent to the other shop at once is assumed too.
+# Sources: room failures are the preset (Dean). The cloud's availability is the provider's figure; the length of its outages is
+# assumed, as is the immediate redirection of users to the other shop.
 title: What is a cloud worth beside a room of one's own?
 stack:
   sites: [{name: our room, kind: room}]

@@ -1,8 +1,8 @@
-# A shop and its search, of which users need either, on one database.
+# A shop and its search service share one database. Users need either of the two.
 #
-# Teaches that two that share something are not two: by the formula for independent ones they would be down 95 s a year
-# together, and they are down 8.8 h, for the database takes both.
-# Source: given the database, the tiers are independent: 0.999 × (1 − 0.0005 × 0.001).
+# Services with a shared dependency are not independent. The formula for independent services gives 95 s of downtime a year; the
+# real figure is 8.8 h, because the database takes both down.
+# Source: conditional on the database, the tiers are independent: 0.999 × (1 − 0.0005 × 0.001).
 title: What are two tiers worth that share a database?
 stack:
   usersSee: either

@@ -1,12 +1,12 @@
-# A shop on Kubernetes in three zones: web pods, PostgreSQL with Patroni, a cache; load balancer and sign-in are bought.
+# A shop on Kubernetes in three zones: web pods, PostgreSQL with Patroni and a cache, plus a managed load balancer and sign-in.
 #
-# Teaches where to look first: the sign-in is down longer than everything of one's own together, and 99.95 % is out of
-# reach by replicas of the web tier or of the database. A cache is no part of that, as the shop is only slower without it, but
-# for the one outage in ten in which the database does not bear what the cache kept from it.
-# Try: a second way to sign in, {anyOf: [sign-in, mail code]}.
+# The sign-in service has more downtime than all self-hosted services together, so no number of web or database replicas reaches
+# 99.95%. Without the cache the shop is only slower, except in the one cache outage in ten in which the database cannot handle the
+# extra load.
+# Try: a second sign-in method, {anyOf: [sign-in, mail code]}.
 #
-# Sources: what is bought has the availability its provider names (an SLA, which promises money, not time), how long its
-# outages last is assumed; all else is from the presets.
+# Sources: managed services have the availability in their provider's SLA (which promises credits, not uptime), and the length of
+# their outages is assumed. Everything else comes from the presets.
 title: How available is a shop on Kubernetes in three zones?
 stack:
   sites: [{name: zone a, kind: zone}, {name: zone b, kind: zone}, {name: zone c, kind: zone}]

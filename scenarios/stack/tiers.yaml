@@ -1,8 +1,8 @@
-# Three web servers of which two are needed, one database server, and a sign-in that others run.
+# Three web servers of which two are needed, one database server, and a third-party sign-in service.
 #
-# Each server fails every 1000 h and is repaired in 10 h, however many are broken: it is broken for q = 1/101 of the time.
-# Source: the web tier is down for w = 3q²(1 − q) + q³, all together for 1 − (1 − w)(1 − q) 0.999; each tier's outages, times the
-# probability that the others are up then, add up to those of the whole.
+# Each server fails every 1000 h and is repaired in 10 h with unlimited crews, so it is down for q = 1/101 of the time.
+# Source: the web tier's unavailability is w = 3q²(1 − q) + q³, and the stack's is 1 − (1 − w)(1 − q) 0.999. The stack's outage
+# rate is the sum of each tier's outage rate times the probability that the other tiers are up.
 title: A tier of three servers, a database on one, and a sign-in
 stack:
   services:

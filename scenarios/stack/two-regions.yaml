@@ -1,10 +1,11 @@
-# A web app and its database in two regions, behind a traffic manager that sends users to the one that works.
+# A web app and its database in two regions, behind a traffic manager that sends users to a healthy region.
 #
-# Teaches what a second region is worth: each alone is down 5 h a year, both at once 11 s. What is left is the traffic
-# manager, which has no second: no third region would change the answer.
-# Source: "Use business metrics to design resilient Azure applications", composite SLAs: 0.9999 × (1 − (1 − 0.9995 × 0.9999)²). How long outages last
-# is assumed. An outage begins when the traffic manager fails while a region works, or the last region that works does:
-# 17.532 (1 − R²)/10 + 0.9999 · 2 R f a year, with R = 1 − 0.9995 × 0.9999 and f = 8766 (0.0005 × 0.9999 + 0.0001 × 0.9995).
+# Each region is down 5 h a year, and both at once for 11 s. The rest of the downtime comes from the traffic manager, a single
+# point of failure, so a third region would not change the result.
+# Source: "Use business metrics to design resilient Azure applications", composite SLAs: 0.9999 × (1 − (1 − 0.9995 × 0.9999)²).
+# Outage lengths are assumed. An outage begins when the traffic manager fails while a region is up, or when the last healthy
+# region fails. The annual rate is
+# 17.532 (1 − R²)/10 + 0.9999 · 2 R f, with R = 1 − 0.9995 × 0.9999 and f = 8766 (0.0005 × 0.9999 + 0.0001 × 0.9995).
 title: What do two regions behind a traffic manager come to?
 stack:
   services:

@@ -132,7 +132,7 @@ describe("the decisions", () => {
   const documentOf = (file: string): Record<string, unknown> => parse(textOf(file));
   /** Of each question that is the twin of another one: its name, and the other's. */
   const TWINS = inFolder("decisions").flatMap((file) => {
-    const [, other] = /^# The twin of ([\w-]+\.yaml) with one input changed/.exec(textOf(file)) ?? [];
+    const [, other] = /^# Variant of ([\w-]+\.yaml) with one input changed/.exec(textOf(file)) ?? [];
     return other ? [[file, `decisions/${other}`] as const] : [];
   });
 
