@@ -1,4 +1,4 @@
-# Variant of a-second-site-that-waits.yaml with one input changed: the RTO is five minutes.
+# Variant of standby-region.yaml with one input changed: the RTO is five minutes.
 #
 # Starting the servers of a standby site takes half an hour, however quickly someone decides, so the more expensive design is
 # needed.

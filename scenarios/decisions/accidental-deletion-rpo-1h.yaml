@@ -1,7 +1,7 @@
 # Data on a pair of servers is occasionally deleted by mistake. A deletion may lose one hour of work.
 #
 # A standby does not help, because the deletion is replicated to it. A snapshot on the same storage does, for $60 a terabyte.
-# Variant: deleted-records-of-a-day.yaml.
+# Variant: accidental-deletion-rpo-26h.yaml.
 title: What saves an hour's work from a deletion?
 corruption: {}
 needs:

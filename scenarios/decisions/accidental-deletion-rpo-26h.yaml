@@ -1,4 +1,4 @@
-# Variant of deleted-records-of-an-hour.yaml with one input changed: a deletion may lose 26 hours of work.
+# Variant of accidental-deletion-rpo-1h.yaml with one input changed: a deletion may lose 26 hours of work.
 #
 # The nightly backup is enough.
 title: What saves a day's work from a deletion?

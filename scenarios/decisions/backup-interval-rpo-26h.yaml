@@ -1,4 +1,4 @@
-# Variant of orders-of-eight-hours-lost.yaml with one input changed: 26 hours of orders may be lost.
+# Variant of backup-interval-rpo-8h.yaml with one input changed: 26 hours of orders may be lost.
 #
 # A nightly backup that takes two hours is never older than that, so no setting has to change.
 title: What should the order entry run on if the orders of a day and a night may be lost?

@@ -2,7 +2,7 @@
 #
 # A setting is the cheapest thing to change. A nightly backup that takes two hours can be 26 hours old, and a second server would
 # cost thousands a year. A backup every six hours is at most eight hours old and costs nothing extra.
-# Variant: orders-of-a-day-lost.yaml.
+# Variant: backup-interval-rpo-26h.yaml.
 title: What should the order entry run on if the orders of eight hours may be lost?
 needs:
   services: [{name: order entry, kind: stateful}]

@@ -3,7 +3,7 @@
 # A deadline is a separate objective that neither availability nor an RTO captures. The server is up 99.9% of the time, yet the
 # job is late in six years of ten. It has nine outages a year of one hour on average, and e⁻¹ of those that hit the job last
 # longer than the hour of slack. A standby is needed.
-# Variant: settlement-with-six-hours-to-spare.yaml.
+# Variant: batch-deadline-6h-slack.yaml.
 title: Does the settlement need a standby?
 node: {failures: {server: {life: {exponential: 1000h}, repair: {exponential: 1h}, crew: false, recovery: failover}}}
 detection: immediate

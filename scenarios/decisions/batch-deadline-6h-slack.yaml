@@ -1,4 +1,4 @@
-# Variant of settlement-with-an-hour-to-spare.yaml with one input changed: the settlement must finish within twelve hours.
+# Variant of batch-deadline-1h-slack.yaml with one input changed: the settlement must finish within twelve hours.
 #
 # Slack is the cheapest redundancy. The server has nine outages a year of one hour on average, but only e⁻⁶ of those that hit the
 # job last six hours. The job is late once in 150 years, and a standby would gain nothing.

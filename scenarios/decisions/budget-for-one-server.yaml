@@ -1,4 +1,4 @@
-# Variant of what-a-budget-buys.yaml with one input changed: the budget does not cover a second server.
+# Variant of budget-for-two-servers.yaml with one input changed: the budget does not cover a second server.
 #
 # When the budget buys nothing better, the recommendation is also the best design for the budget.
 title: What is the most that a small budget buys?

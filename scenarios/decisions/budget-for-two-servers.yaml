@@ -2,7 +2,7 @@
 #
 # The cheapest sufficient design and the best design within the budget can differ, and the plan reports both. Two servers that
 # fail independently are down together (24 h/8790 h)² of the time.
-# Variant: a-budget-for-one.yaml.
+# Variant: budget-for-one-server.yaml.
 title: What is the most that our budget buys?
 state: stateless
 node: {failures: {hardware: {life: {exponential: 1y}}}}

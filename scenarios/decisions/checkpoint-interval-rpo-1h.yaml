@@ -1,4 +1,4 @@
-# Variant of a-working-day-of-training-lost.yaml with one input changed: an interruption may lose at most an hour of work.
+# Variant of checkpoint-interval-rpo-8h.yaml with one input changed: an interruption may lose at most an hour of work.
 #
 # A two-hour interval would preserve the most work, but now it must be 59 min 40 s. That costs half a day of work a year.
 title: How often is a job saved of which an hour may be lost?

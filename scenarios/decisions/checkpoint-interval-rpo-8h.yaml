@@ -3,7 +3,7 @@
 # The tolerable loss is not the best checkpoint interval. The job is interrupted every 15.6 days of run time, and a checkpoint
 # pauses it for only 20 s, so a checkpoint every two hours saves more than it costs. The plan therefore changes the scenario's
 # interval.
-# Variant: an-hour-of-training-lost.yaml.
+# Variant: checkpoint-interval-rpo-1h.yaml.
 title: How often is a job saved of which eight hours may be lost?
 architecture: training
 nodes: 16

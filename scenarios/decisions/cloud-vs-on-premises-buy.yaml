@@ -1,4 +1,4 @@
-# Variant of servers-to-rent.yaml with one input changed: a rented machine costs $6000 a year.
+# Variant of cloud-vs-on-premises-rent.yaml with one input changed: a rented machine costs $6000 a year.
 #
 # Owning the pair is then cheaper, including all operating costs.
 title: Rent the servers, or buy them, if an instance costs half as much again?

@@ -3,7 +3,7 @@
 # Compare total costs, not machine prices: power, space and a repair contract on premises, storage volumes in the cloud, and
 # failover software and staff time in both. At $4000 a year per instance, renting is cheaper, and a broken machine is replaced in
 # minutes. From $4788 on it is more expensive. Enter the price of an instance that matches one of your servers.
-# Variant: servers-to-buy.yaml.
+# Variant: cloud-vs-on-premises-buy.yaml.
 title: Rent the servers, or buy them?
 environment: none # compare only the clusters
 needs:

@@ -1,4 +1,4 @@
-# Variant of sixty-second-failover.yaml with one input changed: the CRM may be down for two days.
+# Variant of crm-rto-60s.yaml with one input changed: the CRM may be down for two days.
 #
 # A second server would save a few hours a year at most, at $50 each, which does not cover its cost.
 title: What should the CRM run on if it may be away for two days?

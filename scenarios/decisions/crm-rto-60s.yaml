@@ -2,7 +2,7 @@
 #
 # This is the case for a pair. An operator or a repair is too slow for 60 s, and one service needs only one standby. With a
 # start-up time of 20 s the service is back in time unless the takeover fails (one in forty), so the RTO is met in 97% of years.
-# Variant: two-day-recovery.yaml.
+# Variant: crm-rto-2d.yaml.
 title: What should the CRM run on if it must be back within a minute?
 takeover: {lognormal: {mean: 20s, sigma: 0.4}}
 needs:

@@ -1,4 +1,4 @@
-# Variant of declared-by-a-rule.yaml with one input changed: the RTO is four hours.
+# Variant of disaster-declaration-rto-75min.yaml with one input changed: the RTO is four hours.
 #
 # There is enough time to consult others before declaring the disaster.
 title: What brings a booking service back in four hours if a person declares a disaster?

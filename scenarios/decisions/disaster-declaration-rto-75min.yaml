@@ -2,7 +2,7 @@
 #
 # Human decisions are slow, but cheap to speed up. The on-call engineer takes 45 minutes on average to consult others and decide,
 # or 15 with written criteria. Clients are redirected within a minute, and verification takes 20 minutes before users are let in.
-# Variant: declared-when-all-agree.yaml.
+# Variant: disaster-declaration-rto-4h.yaml.
 title: What brings a booking service back in 75 minutes if a person declares a disaster?
 needs:
   services: [{name: booking, kind: stateful}]

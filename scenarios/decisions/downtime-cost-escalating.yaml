@@ -3,7 +3,7 @@
 # The mean hourly cost is not enough. One day-long outage costs three times as much as 24 short ones, which justifies a second
 # server. The simulation gives the distribution of outage lengths; in closed form, each outage costs $300 · 24 + $900 · 24 ·
 # e^(-8/24).
-# Variant: the-same-all-day.yaml.
+# Variant: downtime-cost-flat.yaml.
 title: Does a second server pay when long outages cost more an hour than short ones?
 state: stateless
 node: {failures: {hardware: {life: {exponential: 1y}}}}

@@ -1,4 +1,4 @@
-# Variant of dearer-by-the-hour.yaml with one input changed: downtime costs $300 an hour, however long the outage lasts.
+# Variant of downtime-cost-escalating.yaml with one input changed: downtime costs $300 an hour, however long the outage lasts.
 #
 # The server has the same downtime, but its annual cost is now less than that of a second server.
 title: Does a second server pay at $300 an hour?

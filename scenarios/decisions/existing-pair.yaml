@@ -2,7 +2,7 @@
 #
 # What to buy and what to change are separate questions. For a new system, one server and a rebuild script would be enough and
 # cost less. The existing pair also meets the objectives, so the smallest change is to check its safeguards.
-# Variant: a-server-that-is-there.yaml.
+# Variant: existing-single-server.yaml.
 title: What should become of the pair that we have?
 needs:
   objectives: {rto: 48h}

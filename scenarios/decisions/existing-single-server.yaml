@@ -1,4 +1,4 @@
-# Variant of a-pair-that-is-there.yaml with one input changed: the existing system is a single server without a backup.
+# Variant of existing-pair.yaml with one input changed: the existing system is a single server without a backup.
 #
 # The plan names what is missing: a backup and a procedure to rebuild from it. Recovery within two days needs no second server.
 title: What does our server lack?

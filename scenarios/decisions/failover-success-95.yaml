@@ -1,4 +1,4 @@
-# Variant of takeovers-that-must-work.yaml with one input changed: 95% of takeovers must succeed.
+# Variant of failover-success-98.yaml with one input changed: 95% of takeovers must succeed.
 #
 # Even without drills, 97.5% succeed.
 title: What does a pair lack that must take over 95 times of 100?

@@ -2,7 +2,7 @@
 #
 # This is the case for drills. A third server would not help, because it is the takeover that fails. Quarterly drills find 58% of
 # the faults in advance, so 1 - 2.5% · 42% = 98.95% of takeovers succeed.
-# Variant: takeovers-that-mostly-work.yaml.
+# Variant: failover-success-95.yaml.
 title: What does a pair lack that must take over 98 times of 100?
 node: {failures: {hardware: {life: {exponential: 0.5y}, repair: {exponential: 30min}}}}
 takeoverFailed: waits for a person

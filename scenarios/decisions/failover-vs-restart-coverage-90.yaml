@@ -4,7 +4,7 @@
 # takeover in ten waits 90 minutes, or nine minutes a year on average, which is longer than the restart. At $20,000 a minute, the
 # pair pays off once fewer than one takeover in 25 fails.
 # Try: takeoverFailed: goes back, as in Pacemaker, Patroni and Kubernetes. The pair then pays off as it is.
-# Variant: pair-better-than-a-restart.yaml.
+# Variant: failover-vs-restart-coverage-99.yaml.
 title: Does a standby help that needs a person one time in ten?
 node: {failures: {crash: {life: {exponential: 1y}, repair: {exponential: 5min}, crew: false}}}
 coverage: 90%

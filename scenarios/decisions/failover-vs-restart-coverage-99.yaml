@@ -1,4 +1,4 @@
-# Variant of pair-worse-than-a-restart.yaml with one input changed: 99% of takeovers succeed automatically.
+# Variant of failover-vs-restart-coverage-90.yaml with one input changed: 99% of takeovers succeed automatically.
 #
 # A takeover is then faster than a restart on average, and at $20,000 a minute that pays for the second server. Drills pay off
 # too: they cost $6400 and save 0.58% × 90 min a year, or $10440.

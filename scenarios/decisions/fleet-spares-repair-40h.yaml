@@ -2,7 +2,7 @@
 #
 # The number of spares follows from how many machines are down at once, not from a rule of thumb. With 36 machines, more than six
 # are down 0.039% of the time; with 35, more than five are down 0.20% of the time. The limit is 0.1%.
-# Variant: two-spares-for-thirty.yaml.
+# Variant: fleet-spares-repair-4h.yaml.
 title: How many spares do thirty old machines need?
 state: stateless
 node: {failures: {machine: {life: {exponential: 1000h}, repair: {exponential: 40h}, crew: false, recovery: failover}}}

@@ -1,4 +1,4 @@
-# Variant of six-spares-for-thirty.yaml with one input changed: a repair takes four hours instead of forty.
+# Variant of fleet-spares-repair-40h.yaml with one input changed: a repair takes four hours instead of forty.
 #
 # Fast repairs need fewer spares. With 32 machines, more than two are down 0.029% of the time; with 31, more than one is down
 # 0.68% of the time. The limit is 0.1%.

@@ -1,4 +1,4 @@
-# Variant of pods-back-in-two-minutes.yaml with one input changed: the RTO is ten minutes.
+# Variant of kubernetes-pod-rto-2min.yaml with one input changed: the RTO is ten minutes.
 #
 # The defaults are enough: 50 s until the node is marked as lost, a toleration of 300 s, and 30 s for the pod to start.
 title: What has to change for pods that must be back in ten minutes?

@@ -2,7 +2,7 @@
 #
 # More nodes do not shorten a timeout. A node is marked as lost after 50 s, and its pods tolerate that for another 300 s. With the
 # settings of fast-reacting clusters these become 20 s and 30 s, and the pod runs after 80 s.
-# Variant: pods-back-in-ten-minutes.yaml.
+# Variant: kubernetes-pod-rto-10min.yaml.
 title: What has to change for pods that must be back in two minutes?
 node: {failures: {hardware: {life: {exponential: 1y}}}}
 coverage: 100%

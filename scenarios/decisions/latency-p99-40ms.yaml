@@ -1,4 +1,4 @@
-# Variant of a-short-queue.yaml with one input changed: 99% of requests must be answered within 40 ms.
+# Variant of latency-p99-50ms.yaml with one input changed: 99% of requests must be answered within 40 ms.
 #
 # A second server does more than halve the queue: with two, almost no request waits.
 title: And if it has to be a little quicker?

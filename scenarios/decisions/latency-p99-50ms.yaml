@@ -2,7 +2,7 @@
 #
 # Requests queue long before a server is saturated. In an M/M/1 queue, the 99th percentile of latency is ln(100)/(1000/s − 900/s)
 # = 46 ms.
-# Variant: a-long-queue.yaml.
+# Variant: latency-p99-40ms.yaml.
 title: Is one server quick enough?
 state: stateless
 node: {failures: {hardware: {life: {exponential: 1y}}}}

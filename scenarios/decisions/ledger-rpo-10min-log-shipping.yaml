@@ -2,7 +2,7 @@
 #
 # Data loss and downtime have different remedies. A backup that takes two hours is never recent enough, but a log shipped every
 # five minutes is: at most 5 min + 10 s old. Log shipping costs $140 a year, and a standby with a replica sixty times as much.
-# Variant: payments-that-cannot-wait.yaml.
+# Variant: ledger-rto-5min.yaml.
 title: What should the ledger run on if the payments of ten minutes may be lost?
 needs:
   services: [{name: ledger, kind: stateful}]

@@ -1,4 +1,4 @@
-# Variant of payments-of-ten-minutes-lost.yaml with one input changed: the ledger must be back within five minutes.
+# Variant of ledger-rpo-10min-log-shipping.yaml with one input changed: the ledger must be back within five minutes.
 #
 # Log shipping does not speed up a restore. A standby with a synchronous replica takes over in time, and also loses no data.
 title: What should the ledger run on if it must be back within five minutes?

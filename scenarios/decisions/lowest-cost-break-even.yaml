@@ -1,4 +1,4 @@
-# Variant of money-alone.yaml with one input changed: downtime costs $351 an hour instead of $750.
+# Variant of lowest-cost-no-objectives.yaml with one input changed: downtime costs $351 an hour instead of $750.
 #
 # At this price both designs cost the same to within 0.25%. No price is known that precisely, so the plan reports a tie.
 title: And where is it a tie?

@@ -2,7 +2,7 @@
 #
 # Without objectives, the cost of downtime decides. A second server costs $8360 a year in total and saves 24 hours of downtime. At
 # twice the break-even price, the plan recommends the pair.
-# Variant: money-alone-and-a-tie.yaml.
+# Variant: lowest-cost-break-even.yaml.
 title: From which price of downtime on does a second server pay?
 state: stateless
 node: {failures: {hardware: {life: {exponential: 1y}}}}

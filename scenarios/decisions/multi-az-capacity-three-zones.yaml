@@ -2,7 +2,7 @@
 #
 # More zones need less spare capacity. A zone takes a third of the servers with it, so nine leave six. With two zones it takes
 # twelve.
-# Variant: two-zones.yaml.
+# Variant: multi-az-capacity-two-zones.yaml.
 title: How many servers in three zones outlive the loss of one?
 nodes: 6
 sites: [{name: a, kind: zone, nodes: 6}, {name: b, kind: zone, nodes: 0}, {name: c, kind: zone, nodes: 0}]

@@ -1,4 +1,4 @@
-# Variant of three-zones.yaml with one input changed: there are two zones.
+# Variant of multi-az-capacity-three-zones.yaml with one input changed: there are two zones.
 #
 # A zone takes half of the servers with it, so each zone needs all six.
 title: How many servers in two zones outlive the loss of one?

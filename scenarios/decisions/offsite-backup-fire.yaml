@@ -2,7 +2,7 @@
 #
 # The location of a backup matters. This one is recent enough, but it burns with the server. Off site, it saves all but a day's
 # work.
-# Variant: backup-in-a-house-that-floods.yaml.
+# Variant: onsite-backup-disks-survive.yaml.
 title: What is missing to a nightly backup in the server's own building?
 nodes: 1
 sites: [{name: house, kind: site, nodes: 1, destroys: true, life: {exponential: 50y}, repair: {exponential: 90d}}]

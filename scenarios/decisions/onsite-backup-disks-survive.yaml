@@ -1,4 +1,4 @@
-# Variant of backup-in-a-house-that-burns.yaml with one input changed: the building's outage leaves the disks intact.
+# Variant of offsite-backup-fire.yaml with one input changed: the building's outage leaves the disks intact.
 #
 # The data is available again when the building is, so the backup can stay on site.
 title: What is missing to a nightly backup in the server's own building, if that only loses its power?

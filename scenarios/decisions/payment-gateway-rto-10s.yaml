@@ -3,7 +3,7 @@
 # This is the case for active-active, because a standby takes 30 s to take over. When every server is active on replicated data,
 # the others keep serving and only in-flight requests are retried. It needs a platform such as Galera, where the minority side of
 # a partition stops writing.
-# Variant: payment-gateway-in-a-minute.yaml.
+# Variant: payment-gateway-rto-2min.yaml.
 title: What should a payment gateway run on that must be back in ten seconds?
 needs:
   services: [{name: payment gateway, kind: stateful}]

@@ -1,4 +1,4 @@
-# Variant of payment-gateway.yaml with one input changed: the RTO is two minutes.
+# Variant of payment-gateway-rto-10s.yaml with one input changed: the RTO is two minutes.
 #
 # The takeover of an active-passive pair is then fast enough, which saves the load balancer.
 title: What should a payment gateway run on that may be away for two minutes?

@@ -1,4 +1,4 @@
-# Variant of the-old-room-stands-by.yaml with one input changed: the old room has been renovated and fails once in a thousand years.
+# Variant of primary-site-choice.yaml with one input changed: the old room has been renovated and fails once in a thousand years.
 #
 # The old room is then the primary site, and the new one the standby.
 title: Which of two rooms should serve, once the old one is mended?

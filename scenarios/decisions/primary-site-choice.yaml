@@ -2,7 +2,7 @@
 #
 # It matters which site is the primary. With the new room, disaster recovery is needed once in a lifetime. With the old room it is
 # needed every other year, each time with a manual declaration and a second outage for the failback.
-# Variant: the-old-room-serves.yaml.
+# Variant: primary-site-after-renovation.yaml.
 title: Which of two rooms should serve?
 nodes: 2
 sites:

@@ -1,4 +1,4 @@
-# Variant of five-voters.yaml with one input changed: the availability target is 99%.
+# Variant of quorum-size-five-nodes.yaml with one input changed: the availability target is 99%.
 #
 # Two or more of three members are down 0.66% of the time.
 title: How many voters does the store need to be there 99 % of the time?

@@ -1,4 +1,4 @@
-# Variant of voters-and-one-crew.yaml with one input changed: there are three repair crews.
+# Variant of quorum-one-repair-crew.yaml with one input changed: there are three repair crews.
 #
 # More than three of seven voters are down 0.02% of the time.
 title: How many voters does it take if three crews mend them?

@@ -3,7 +3,7 @@
 # Replicas do not survive the failure domain they share. The rack alone is down two hours a year, with one server or three, and
 # only 53 minutes are allowed. The second server belongs in another rack. One rack would be enough if it failed only every four
 # and a half years.
-# Variant: only-one-rack.yaml.
+# Variant: rack-outage-single-rack.yaml.
 title: Where does the second server belong?
 state: stateless
 node: {failures: {hardware: {life: {exponential: 10000y}, repair: {exponential: 6h}}}}

@@ -1,4 +1,4 @@
-# Variant of rack-fails-too-often.yaml with one input changed: there is no second rack.
+# Variant of rack-outage-second-rack.yaml with one input changed: there is no second rack.
 #
 # No design meets the objective. The plan names the obstacle and the objective that could be met instead.
 title: What can be promised from a single rack?

@@ -1,4 +1,4 @@
-# Variant of declared-by-a-person.yaml with one input changed: failover to another region may be automatic.
+# Variant of region-failover-manual.yaml with one input changed: failover to another region may be automatic.
 #
 # A pair with one server in each region is then enough. Nothing waits for an operator, and there is no recovery site to maintain.
 title: What should the booking service run on if nobody has to declare a disaster?

@@ -2,7 +2,7 @@
 #
 # A pair across two regions would fail over automatically, which is not allowed, so the second site takes over on command. The
 # decision takes 45 minutes on average. The data is already there, and the servers are started after the decision.
-# Variant: declared-by-nobody.yaml.
+# Variant: region-failover-automatic.yaml.
 title: What should the booking service run on if a person declares a disaster?
 needs:
   services: [{name: booking, kind: stateful}]

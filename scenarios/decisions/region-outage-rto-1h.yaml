@@ -2,7 +2,7 @@
 #
 # Only a second region helps: everything in one region is down for the whole outage, however rare that is. The plan therefore
 # stretches the pair over two regions and replicates the data.
-# Variants: lost-region-and-one-site.yaml, lost-region-for-two-days.yaml.
+# Variants: region-outage-single-site.yaml, region-outage-rto-2d.yaml.
 title: What should the booking service run on if a lost region may cost an hour?
 needs:
   services: [{name: booking, kind: stateful}]

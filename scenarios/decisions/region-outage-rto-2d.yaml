@@ -1,4 +1,4 @@
-# Variant of lost-region.yaml with one input changed: the service may be down for two days after a region failure.
+# Variant of region-outage-rto-1h.yaml with one input changed: the service may be down for two days after a region failure.
 #
 # The region is nearly always back by then, and a backup covers the remaining cases.
 title: What should the booking service run on if a lost region may cost two days?

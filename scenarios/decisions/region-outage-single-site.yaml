@@ -1,4 +1,4 @@
-# Variant of lost-region.yaml with one input changed: there is no second site.
+# Variant of region-outage-rto-1h.yaml with one input changed: there is no second site.
 #
 # Everything in the region goes down with it, so no design meets the objective. Either accept waiting for the region, or add a
 # second one.

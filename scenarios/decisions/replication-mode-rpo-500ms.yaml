@@ -1,4 +1,4 @@
-# Variant of orders-never-lost.yaml with one input changed: half a second of orders may be lost, in one year of ten.
+# Variant of replication-mode-rpo-zero.yaml with one input changed: half a second of orders may be lost, in one year of ten.
 #
 # An asynchronous replica that lags by a second loses more than that in most takeovers. When writes wait for the replica, data is
 # lost only if both servers fail one after the other, which is rare enough. Of the modes that wait, the plan picks the one with

@@ -3,7 +3,7 @@
 # An asynchronous replica loses its last second in a takeover. The two other modes do not, but when the replica is down, writes
 # continue without it. They differ if the primary then fails too: a semi-synchronous pair (MySQL) promotes the stale standby,
 # while a synchronous pair (Patroni) waits for the server that has all the data, and so has more downtime.
-# Variant: orders-lost-once-in-a-lifetime.yaml.
+# Variant: replication-mode-rpo-500ms.yaml.
 title: How does the standby of a shop's database follow if no order may be lost?
 architecture: active-passive
 replication: {mode: async}

@@ -1,4 +1,4 @@
-# Variant of soon-back-but-too-often.yaml with one input changed: the target is 99.96%, which the server exceeds.
+# Variant of rto-met-availability-missed.yaml with one input changed: the target is 99.96%, which the server exceeds.
 #
 # One server is then enough.
 title: Is a server that is back the same day available enough for 99.96 %?

@@ -3,7 +3,7 @@
 # RTO and availability are different objectives. One server fails every two years and is repaired in six hours. That always meets
 # the two-day RTO, but it averages three hours a year, and only 105 minutes are allowed. The availability target decides, and the
 # break-even point is the server's own availability.
-# Variant: soon-back-and-seldom-enough.yaml.
+# Variant: rto-met-availability-met.yaml.
 title: Is a server that is back the same day available enough?
 state: stateless
 node: {failures: {hardware: {life: {exponential: 2y}}}}

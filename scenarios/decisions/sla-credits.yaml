@@ -3,7 +3,7 @@
 # No downtime cost is given, but customers pay $40k a month, so the SLA sets the price. A month with a one-day outage has 96.7%
 # availability, which refunds 30% of its fee; after a day and a half the whole fee is refunded.
 # The terms are those of the Amazon Compute Service Level Agreement for multiple zones: https://aws.amazon.com/compute/sla/.
-# Variant: customers-without-credits.yaml.
+# Variant: sla-without-credits.yaml.
 title: Does a second server pay when customers are paid back for downtime?
 state: stateless
 node: {failures: {hardware: {life: {exponential: 1y}}}}

@@ -1,4 +1,4 @@
-# Variant of credits-for-customers.yaml with one input changed: customers get no SLA credits.
+# Variant of sla-credits.yaml with one input changed: customers get no SLA credits.
 #
 # The server has the same downtime, but it costs nothing.
 title: Does a second server pay when customers are promised nothing?

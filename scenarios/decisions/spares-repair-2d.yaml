@@ -2,7 +2,7 @@
 #
 # The repair time determines the number of spares. While one server waits two days for a part, a second may fail and stop a
 # service. With repairs within a day and a half, one spare would be enough.
-# Variant: one-spare-for-quick-repairs.yaml.
+# Variant: spares-repair-8h.yaml.
 title: One spare or two, if repairs take two days?
 node: {failures: {hardware: {life: {exponential: 1y}}}}
 detection: immediate

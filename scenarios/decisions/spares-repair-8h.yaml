@@ -1,4 +1,4 @@
-# Variant of two-spares-for-slow-repairs.yaml with one input changed: a repair takes eight hours.
+# Variant of spares-repair-2d.yaml with one input changed: a repair takes eight hours.
 #
 # A second server rarely fails in such a short time, so one spare is enough.
 title: One spare or two, if repairs take eight hours?

@@ -1,4 +1,4 @@
-# Variant of copy-of-much-data.yaml with one input changed: the data size is 200 GB.
+# Variant of standby-storage-cost-40tb.yaml with one input changed: the data size is 200 GB.
 #
 # The second copy costs $192 a year, and the standby pays for itself.
 title: Is a standby worth a second copy of 200 GB?

@@ -2,7 +2,7 @@
 #
 # Storage is often the main cost of a second server. Here the copy costs more per year than all the downtime of rebuilding a
 # single server from its backup.
-# Variant: copy-of-little-data.yaml.
+# Variant: standby-storage-cost-200gb.yaml.
 title: Is a standby worth a second copy of forty terabytes?
 environment: none # compare only the clusters
 architecture: active-passive

@@ -2,7 +2,7 @@
 #
 # The speed of light limits synchronous replication. The round trip takes 20 ms through fibre 1.4 times as long as the direct
 # distance. No design meets the requirements, so the write latency, the RPO or the distance has to change.
-# Variant: copy-near-enough.yaml.
+# Variant: sync-replication-400km.yaml.
 title: Can a copy 1450 km away have every order?
 architecture: active-passive
 nodes: 2

@@ -1,4 +1,4 @@
-# Variant of copy-too-far-for-its-writes.yaml with one input changed: the other region is 400 km away.
+# Variant of sync-replication-1450km.yaml with one input changed: the other region is 400 km away.
 #
 # The round trip takes 5.6 ms, so every write can wait for the replica, and a region failure loses no orders.
 title: Can a copy 400 km away have every order?

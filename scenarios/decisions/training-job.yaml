@@ -3,7 +3,7 @@
 # Such a job does not need high availability, because there is no service for a standby to take over. It needs checkpoints (the
 # plan computes the best interval from the interruption rate) and one idle spare to replace a server under repair. Without the
 # spare, all 16 wait for the technician. A second spare would almost never be used.
-# Variant: training-job-on-four.yaml.
+# Variant: training-job-four-servers.yaml.
 title: What does a training job on 16 servers need?
 architecture: training
 nodes: 16

@@ -1,4 +1,4 @@
-# Variant of two-nodes-only.yaml with one input changed: there is no third site for a witness.
+# Variant of two-node-witness.yaml with one input changed: there is no third site for a witness.
 #
 # Fencing then breaks the tie. The active node gets a head start of 30 s, so that the nodes do not fence each other.
 title: What do two servers need if there is no place for a witness?

@@ -1,4 +1,4 @@
-# Variant of two-nodes-only.yaml with one input changed: the network between the nodes is not specified.
+# Variant of two-node-witness.yaml with one input changed: the network between the nodes is not specified.
 #
 # Any network can be partitioned, whether or not the scenario describes it. The pair therefore still gets a witness, along with a
 # synchronous replica and a backup.

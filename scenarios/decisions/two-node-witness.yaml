@@ -3,7 +3,7 @@
 # This is the case for a witness. Without one, both servers keep writing when the link between them fails. With fencing alone,
 # they race to fence each other, and every failover waits for that. A third vote, however small, resolves the partition in
 # seconds.
-# Variants: two-nodes-and-no-third-place.yaml, two-nodes-and-no-word-of-the-network.yaml.
+# Variants: two-node-fencing-without-witness.yaml, two-node-network-unspecified.yaml.
 title: What do two servers need so that they never both write?
 architecture: active-passive
 nodes: 2

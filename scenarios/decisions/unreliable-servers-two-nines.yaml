@@ -1,4 +1,4 @@
-# Variant of six-tired-servers.yaml with one input changed: the availability target is 99%.
+# Variant of unreliable-servers-four-nines.yaml with one input changed: the availability target is 99%.
 #
 # All three servers are down together 0.2³ of the time, or 0.8%.
 title: How many servers that are up 80 % of the time does it take for two nines?

@@ -1,4 +1,4 @@
-# Variant of web-tier-never-short.yaml with one input changed: there is no limit on degraded time.
+# Variant of web-tier-degraded-limit.yaml with one input changed: there is no limit on degraded time.
 #
 # Two servers then carry the 60% that counts as up. Both are needed for that, so there is no redundancy and no high availability.
 title: How many web servers does it take if requests may always wait?

@@ -1,7 +1,7 @@
 # Analytics jobs run once a week, and losing a few hours of their work does not matter.
 #
 # A job that can simply be rerun needs neither a standby nor a second site. A backup and a rebuild script are enough.
-# Variant: analytics-for-the-trading-floor.yaml.
+# Variant: analytics-rto-5min.yaml.
 title: What should the weekly analytics run on?
 needs:
   services: [{name: analytics, kind: batch}]

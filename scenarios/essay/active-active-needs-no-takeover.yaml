@@ -3,7 +3,7 @@
 # Two servers share 80 requests a second, and each can handle 100. When one is lost, half of the requests are still sent to it for
 # ten seconds, but there is no outage unless both are lost. In normal operation the 99th percentile of latency is 50 ms, compared
 # with nearly a quarter of a second on one server.
-# Compare with active-passive-takes-a-moment.yaml, where the second server is a standby.
+# Compare with active-passive-takeover-delay.yaml, where the second server is a standby.
 title: What does a lost server cost where both are at work?
 architecture: active-active
 nodes: 2

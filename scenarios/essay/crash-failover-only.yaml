@@ -3,7 +3,7 @@
 # A process crashes every 90 days. A takeover takes 30 s, while a restart would take 10 s. It hardly matters that one takeover in
 # forty fails, because the first server is up again by then and resumes the service.
 # Try: takeoverFailed: waits for a person, for a cluster that never falls back to the first server: five times the downtime.
-# Compare with one-node-that-restarts.yaml (one server) and restart-first-then-fail-over.yaml (the best of both).
+# Compare with crash-restart-only.yaml (one server) and crash-restart-then-failover.yaml (the best of both).
 title: Does a pair that fails over on every crash beat a restart?
 architecture: active-passive
 nodes: 2

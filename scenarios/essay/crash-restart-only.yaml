@@ -2,7 +2,7 @@
 #
 # The process crashes every 90 days and is restarted up to three times. Nine restarts in ten succeed; after three failed ones, an
 # operator needs 90 minutes. A crash costs 18.5 s on average, compared with 32 s for the pair.
-# Compare with a-pair-that-fails-over-on-every-crash.yaml and restart-first-then-fail-over.yaml.
+# Compare with crash-failover-only.yaml and crash-restart-then-failover.yaml.
 title: What does a crash cost where the process is restarted in place?
 architecture: single
 node:

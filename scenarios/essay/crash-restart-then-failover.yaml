@@ -1,8 +1,8 @@
 # Restart first, then fail over: the second server covers what a restart cannot fix.
 #
 # A process crashes every 90 days, and nine restarts in ten succeed. After three failed restarts, the other server takes over. A
-# crash costs 13.1 s on average: less than on one server (18.5 s, one-node-that-restarts.yaml), and less than half of what an
-# immediate failover costs (32 s, a-pair-that-fails-over-on-every-crash.yaml).
+# crash costs 13.1 s on average: less than on one server (18.5 s, crash-restart-only.yaml), and less than half of what an
+# immediate failover costs (32 s, crash-failover-only.yaml).
 # Try: tries: 1, and the second server is needed a hundred times as often.
 title: What does a crash cost where a restart is tried before the failover?
 architecture: active-passive

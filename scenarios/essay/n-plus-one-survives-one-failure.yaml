@@ -3,7 +3,7 @@
 # Five services run on five servers, with a sixth as a spare. One lost server causes no outage; with two lost, one service waits
 # for a repair. Each server is under repair for eight hours in a thousand, so two of six are down together for 0.1% of the time,
 # which is the combined downtime of the five services. Without the spare it would be forty times as much.
-# Try: the drill ../drills/spare-struck-first.yaml, or architecture: n+m with nodes: 7.
+# Try: the drill ../drills/n-plus-one-double-failure.yaml, or architecture: n+m with nodes: 7.
 title: How many failures does one spare survive?
 architecture: n+1
 nodes: 6

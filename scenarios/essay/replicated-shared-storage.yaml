@@ -1,8 +1,8 @@
 # Storage with three copies and no single gateway is not a single point of failure.
 #
-# The pair of shared-storage-is-a-single-point.yaml keeps its data on three hosts and survives the loss of two. Each host fails
-# independently once in five years, and its copy is rebuilt six hours later. Losing all three at once is extremely rare, and a
-# takeover is as fast as before.
+# The pair of shared-storage-single-point-of-failure.yaml keeps its data on three hosts and survives the loss of two. Each host
+# fails independently once in five years, and its copy is rebuilt six hours later. Losing all three at once is extremely rare, and
+# a takeover is as fast as before.
 # Try: survives: 0, as if there were one copy.
 title: What does redundant storage cost a pair that shares it?
 architecture: active-passive

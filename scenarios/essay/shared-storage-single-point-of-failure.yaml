@@ -2,7 +2,7 @@
 #
 # A pair keeps its data on a file server. When one server fails, the other mounts the data and serves after 30 s. When the file
 # server hangs, once a year for ten minutes, neither can serve. Those ten minutes are most of the downtime.
-# Compare with redundant-storage-is-none.yaml, where the data depends on no single machine.
+# Compare with replicated-shared-storage.yaml, where the data depends on no single machine.
 title: What does a file server cost a pair that shares it?
 architecture: active-passive
 nodes: 2

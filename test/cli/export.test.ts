@@ -22,7 +22,7 @@ describe("hasim export", () => {
   });
 
   it.concurrent("lists the states of any design, all files or none", async () => {
-    const words = ["export", scenario("nightly-report-rebuilt-from-backup.yaml"), "--to", "prism-explicit"];
+    const words = ["export", scenario("backup-and-restore-nightly-report.yaml"), "--to", "prism-explicit"];
     const [all, blocked, nameless] = await Promise.all([
       hasim([...words, "--out", "n"]),
       hasim([...words, "--out", "no/n"]),

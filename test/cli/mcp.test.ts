@@ -64,10 +64,10 @@ describe("hasim mcp, asked by the protocol's own client", () => {
 
   it.for([
     ["run", { arch: "n+1", nodes: 6 }, "downtimePerYear.mean"],
-    ["run", { files: [join(root, "scenarios/stack/tiers.yaml")] }, "downtimePerYear.mean"],
+    ["run", { files: [join(root, "scenarios/stack/web-and-database-tiers.yaml")] }, "downtimePerYear.mean"],
     ["compare", { arch: "single,active-passive" }, "differences.0.downtimePerYear"],
     ["plan", { rto: "48h" }, "recommendation.candidate.architecture"],
-    ["drill", { files: [join(root, "scenarios/drills/database-pair-crash.yaml")] }, "trials.ttr.p95"],
+    ["drill", { files: [join(root, "scenarios/drills/keepalived-crash.yaml")] }, "trials.ttr.p95"],
     ["check", { text: example("patroni.yml") }, "review.findings.0.effect"],
     ["import", { text: example("patroni.yml") }, "scenario"],
   ])("answers %s briefly", { tags: "deep" }, async ([name, given, path]) => {

@@ -11,7 +11,7 @@ import { installed, listening, PASSWORD, PATIENT, postgres, proxy, redis, type S
 const runOf = (count: number) => `run n+1 --nodes 6 --method crude --json --replications ${count}`.split(" ");
 const RUN = runOf(2000);
 const ENDLESS = [...runOf(500_000), "--years", "100"];
-const PLAN = ["plan", join(packageFolder, "scenarios/decisions/payment-gateway.yaml")];
+const PLAN = ["plan", join(packageFolder, "scenarios/decisions/payment-gateway-rto-10s.yaml")];
 
 /** The program, until the test ends; by then it has not said the password. */
 function start(words: string[], queue: string, home = packageFolder) {

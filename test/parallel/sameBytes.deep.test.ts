@@ -42,7 +42,9 @@ describe("whoever does its tasks, the same bytes come of", () => {
   });
 
   it.each(["auto", "crude"] as const)("a stack, %s", async (method) => {
-    expect(await sameByStrangers(() => stack(file("stack/tiers"), {}, { ...SHORT, method }))).toContain("service");
+    expect(
+      await sameByStrangers(() => stack(file("stack/web-and-database-tiers"), {}, { ...SHORT, method })),
+    ).toContain("service");
   });
 
   it("a stack whose services share sites", async () => {

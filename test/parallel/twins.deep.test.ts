@@ -12,7 +12,7 @@ const ENDLESS = { method: "crude", precision: 1e-6, maxEvents: 1e8 } as const;
 it.each([
   ["simulate", [pair, { nodes: "3" }, SHORT]],
   ["solve", [pair]],
-  ["stack", [file("stack/tiers"), {}, SHORT]],
+  ["stack", [file("stack/web-and-database-tiers"), {}, SHORT]],
   ["compare", [[pair, { architecture: "single" }], {}, SHORT]],
   ["verify", [file("reference/L4"), ["7"], SHORT]],
   ["plan", [{ needs: { constraints: { architectures: ["single"] } } }]],

@@ -35,8 +35,8 @@ needs:
 
 describe("the advice as a scenario", () => {
   it.each([
-    ["what only money decides", decision("money-alone")],
-    ["zones in a rack that fails", decision("rack-fails-too-often")],
+    ["what only money decides", decision("lowest-cost-no-objectives")],
+    ["zones in a rack that fails", decision("rack-outage-second-rack")],
     ["a service with its load", WEB],
     ["data that is copied back", FROM_BACKUP],
   ])("has the figures of the plan: %s", { tags: "deep" }, (_, text) => {
@@ -68,21 +68,21 @@ describe("the advice as a scenario", () => {
 
 describe("what is different from an earlier plan", () => {
   it("names what was asked, then and now, and what came of it", () => {
-    const was = savedPlan(jsonText(planOf(decision("money-alone")))) as PlanResult;
-    const is = planOf(decision("money-alone"), { downtimeCost: "$1/h" });
+    const was = savedPlan(jsonText(planOf(decision("lowest-cost-no-objectives")))) as PlanResult;
+    const is = planOf(decision("lowest-cost-no-objectives"), { downtimeCost: "$1/h" });
     const text = changesText(was, is, style);
     expect(text).toMatch(/^The advice is now single of 1 node.*it was active-passive of 2 nodes/s);
     expect(text).toContain("needs.downtimeCost: $750/h → $1/h");
   });
 
   it("says so when nothing is", () => {
-    const planned = planOf(decision("money-alone"));
+    const planned = planOf(decision("lowest-cost-no-objectives"));
     expect(changesText(planned, planned, style)).toMatch(/^The advice stays: .*the same as then/s);
   });
 });
 
 describe("hasim plan", () => {
-  const files = { "x.yaml": decision("money-alone"), "old.json": "{}" };
+  const files = { "x.yaml": decision("lowest-cost-no-objectives"), "old.json": "{}" };
 
   it("writes the advice for run, and keeps the plan for the next one", async () => {
     const words = ["plan", "x.yaml", "--environment", "none", "--out", "plan.yaml", "--save", "new.json", "--buy"];

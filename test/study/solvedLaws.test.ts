@@ -110,10 +110,7 @@ describe.each(LAWS)("a pair whose repairs last %s", (law, transform, within) => 
 
 it("phases are said to be as far off as they are where several long repairs overlap", () => {
   // Two crews, four of eight lost, repairs of which one in twenty lasts two days: simulated, 20 % less downtime than with two phases each.
-  const text = readFileSync(
-    new URL("../../scenarios/inference-latency-with-servers-lost.yaml", import.meta.url),
-    "utf8",
-  );
+  const text = readFileSync(new URL("../../scenarios/gpu-inference-latency.yaml", import.meta.url), "utf8");
   const { design, scenario } = asked(text);
   const told = farOff(exactFigures(design.model, scenario.horizon, {}).notes);
   expect(told).toBeGreaterThan(10);

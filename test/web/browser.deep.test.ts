@@ -202,8 +202,15 @@ describe.skipIf(isWithoutBrowser)("the page in Chromium", () => {
       rds: "active-passive",
     };
     const files = [
-      ...["stack/tiers", "five-services-one-spare", "cold-standby", "common-cause", "one-server", "two-node-database"],
-      ...["frozen-process", "two-nodes-split", "network-partition", "graceful-stop", "storage-disconnect"].map(
+      ...[
+        "stack/web-and-database-tiers",
+        "five-services-one-spare",
+        "cold-standby",
+        "common-cause",
+        "one-server",
+        "postgres-two-node",
+      ],
+      ...["frozen-process", "two-node-split-brain", "network-partition", "graceful-stop", "storage-disconnect"].map(
         (name) => `drills/${name}`,
       ),
     ];

@@ -20,7 +20,7 @@ const few = ["--method", "crude", "--replications", "50"];
 const REPORTS: [string, string[], (json: any) => string[]][] = [
   [
     "run",
-    ["run", file("two-node-database"), ...few],
+    ["run", file("postgres-two-node"), ...few],
     ({ perService, outageDuration, objectives, cost, assumptions }) => [
       availability(perService.unavailability),
       duration(perService.downtimePerYear),
@@ -33,7 +33,7 @@ const REPORTS: [string, string[], (json: any) => string[]][] = [
   ],
   [
     "run of a stack",
-    ["run", file("stack/tiers"), ...few],
+    ["run", file("stack/web-and-database-tiers"), ...few],
     ({ unavailability, outagesPerYear }) => [availability(unavailability), rate(outagesPerYear)],
   ],
   [
@@ -62,7 +62,7 @@ const REPORTS: [string, string[], (json: any) => string[]][] = [
   ],
   [
     "drill",
-    ["drill", file("drills/two-nodes-split")],
+    ["drill", file("drills/two-node-split-brain")],
     ({ thresholds }) => [
       `${thresholds[0].expression} (got 1.92 min)`,
       "two nodes write at the same time: a split-brain",

@@ -81,7 +81,7 @@ describe("the engine", () => {
     expect(engineFor(2 ** 32)).toBe(scripted);
   });
 
-  it.each(["pacemaker-pair-two-node", "common-cause", "nightly-report-with-a-deadline", "five-services-one-spare"])(
+  it.each(["pacemaker-pair-two-node", "common-cause", "batch-job-deadline", "five-services-one-spare"])(
     "is the same as its slow twin, and runs few handlers: %s",
     (name) => {
       expect(heldAgainstSlowTwin(...asked(`${name}.yaml`), 30_000)).toBeLessThan(0.2);

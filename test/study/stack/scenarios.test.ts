@@ -15,7 +15,7 @@ const folder = fileURLToPath(new URL("../../../scenarios/stack/", import.meta.ur
 it("published composites and closed forms are met exactly, and held by a simulation of the whole", {
   tags: "deep",
 }, async () => {
-  const files = ["eight-dependencies", "shared-database", "tiers", "two-regions"].map(
+  const files = ["eight-dependencies", "shared-database", "web-and-database-tiers", "two-regions"].map(
     (name) => `${folder}${name}.yaml`,
   );
   const { stdout, code } = await hasim(["verify", ...files, "--max-events", "100000"]);
@@ -24,13 +24,13 @@ it("published composites and closed forms are met exactly, and held by a simulat
 });
 
 it.each(["compare", "plan", "drill", "trace"])("%s asks for one cluster, and says so", async (command) => {
-  const { stderr, code } = await hasim([command, `${folder}tiers.yaml`]);
-  expect(stderr).toMatch(/tiers\.yaml:7:1 stack: .*this asks for one cluster$/m);
+  const { stderr, code } = await hasim([command, `${folder}web-and-database-tiers.yaml`]);
+  expect(stderr).toMatch(/web-and-database-tiers\.yaml:7:1 stack: .*this asks for one cluster$/m);
   expect(code).toBe(2);
 });
 
 it("prints what the published schema says", async () => {
-  const { stdout, code } = await hasim(["solve", `${folder}tiers.yaml`, "--json"]);
+  const { stdout, code } = await hasim(["solve", `${folder}web-and-database-tiers.yaml`, "--json"]);
   const result = JSON.parse(stdout);
   const validate = new Ajv2020({ strict: true, allowUnionTypes: true }).compile(jsonSchema("stack", stackSchema));
   expect(validate(result), JSON.stringify(validate.errors)).toBe(true);

@@ -293,7 +293,7 @@ describe("what an insight is told in", () => {
     "a-synchronous-standby-stops-writes",
     "dr-in-another-room",
     "repaired-on-monday",
-    "shared-storage-is-a-single-point",
+    "shared-storage-single-point-of-failure",
     "the-way-back-is-a-second-outage",
   ])("are words, and no names of the code: %s", (name) => {
     const { model } = questionOf(`scenarios/essay/${name}.yaml`, {}).design;
