@@ -80,7 +80,7 @@ sites: [${region("eu")}, ${region("us")}]`,
     } else fits(briefDrill(playDrill(asked, { ...asked.drill!, trials: 50 }), PLAIN));
   });
 
-  it.each(folder("decisions").slice(1, 2))("of the plan %s fits", (file) => {
+  it.each(["scenarios/decisions/latency-p99-40ms.yaml"])("of the plan %s fits", (file) => {
     const planned = plan({
       text: readFileSync(file, "utf8"),
       fileName: file,
