@@ -196,7 +196,7 @@ async function page() {
     licences: [`hasim\n${licenceOf(".")}`, ...licences].join("\n"),
   };
   put(
-    "dist/web/hasim.html",
+    "dist/page/hasim.html",
     readFileSync("src/web/hasim.html", "utf8").replace(/\{\{(\w+)\}\}/g, (_, gap) => gaps[gap]),
   );
 }

@@ -24,7 +24,7 @@ for (let visit = 0; visit < 5; visit++) {
       }).observe(document, { childList: true, subtree: true });
     });
   }, Object.entries(SIGNS));
-  await page.goto(new URL("../dist/web/hasim.html", import.meta.url).href);
+  await page.goto(new URL("../dist/page/hasim.html", import.meta.url).href);
   visits.push(await page.evaluate("seen"));
   await page.close();
 }

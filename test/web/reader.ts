@@ -2,7 +2,7 @@ import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser, BrowserContextOptions, Locator, Page } from "playwright-core";
 
-export const EMPTY = pathToFileURL(resolve(import.meta.dirname, "../../dist/web/hasim.html")).href;
+export const EMPTY = pathToFileURL(resolve(import.meta.dirname, "../../dist/page/hasim.html")).href;
 
 /** Only against hanging. */
 const PATIENCE = 120_000;

@@ -41,7 +41,7 @@ export async function handler(flags: Record<string, unknown>): Promise<number> {
     throw inputProblem(out, "is there already and is no page of hasim explore, so it stays", "--out another.html");
   const scenario = scenarioText(flags.scenario as string | undefined, overridesOf(flags));
   const given = JSON.stringify(scenario === undefined ? null : { setting: { scenario } }).replaceAll("<", "\\u003c");
-  const empty = readFileSync(join(packageFolder, "dist/web/hasim.html"), "utf8");
+  const empty = readFileSync(join(packageFolder, "dist/page/hasim.html"), "utf8");
   writeWhole(
     out,
     empty.replace(`${GIVEN}null`, () => GIVEN + given),
