@@ -5,13 +5,13 @@ import { pathToFileURL } from "node:url";
 import { defineConfig } from "vitest/config";
 import type { Reporter } from "vitest/node";
 
-/** Names each skipped test and its reason at the end, so that no skip passes unseen. */
+/** Lists every skipped test with its reason at the end of a run, so that no skip goes unnoticed. */
 const skips: Reporter = {
   onTestRunEnd(modules) {
     for (const module of modules) {
       const { tagsFilter } = module.project.globalConfig;
       for (const test of module.children.allTests("skipped")) {
-        // What the filter leaves out is run at another time.
+        // Tests that the tag filter excludes belong to the other group, and are not skips.
         if (tagsFilter && tagsFilter.includes("deep") !== test.tags.includes("deep")) continue;
         const result = test.result();
         const why = result.state === "skipped" && result.note ? ` (${result.note})` : "";
@@ -21,18 +21,14 @@ const skips: Reporter = {
   },
 };
 
-// The tests fill all cores already; those of threads ask for them.
+// Test files already run on all cores. Tests of worker threads pass `--workers` themselves.
 process.env.HASIM_WORKERS ??= "1";
 
 const report = process.env.TEST_REPORT;
 
-/** `npm test` is to end within three minutes. */
-const tags = [{ name: "deep", description: "takes long for what it shows: for `npm run test:deep` and CI" }];
+const tags = [{ name: "deep", description: "slow: runs in `npm run test:deep` and in CI, not in `npm test`" }];
 
-/**
- * Tests import `src/` and run what is built from it before they start: the code that users get, at its own speed. (A test
- * runner's rewritten modules are several times slower, and these tests simulate a lot.)
- */
+/** Builds the project, and redirects imports of `src/` to `dist/`, so that tests run the code that users get. */
 const built = {
   name: "tests-run-the-build",
   enforce: "pre" as const,
@@ -48,6 +44,12 @@ const built = {
   },
 };
 
+/**
+ * Node loads `dist/` itself. Vitest ignores the plugin's `external` flag, and would transform each of its modules at every start and turn
+ * each use of an import into a getter call, which slows down simulations.
+ */
+const server = { deps: { external: [/\/dist\/.*\.js$/] } };
+
 export default defineConfig({
   test: {
     maxWorkers: availableParallelism(),
@@ -56,17 +58,21 @@ export default defineConfig({
         plugins: [built],
         test: {
           name: "fast",
+          server,
           tags,
           include: ["test/**/*.test.ts"],
           exclude: ["test/**/*.deep.test.ts"],
-          // Only against hanging: how long a test takes is the business of a benchmark, and CI machines are shared.
+          // Timeouts only catch hangs: CI machines are shared, and benchmarks measure speed.
           testTimeout: 120_000,
           hookTimeout: 120_000,
           isolate: false,
         },
       },
-      // Many seeded runs against known answers: minutes on their own, so they have their own group and patience.
-      { plugins: [built], test: { name: "deep", tags, include: ["test/**/*.deep.test.ts"], testTimeout: 300_000 } },
+      // Files that contain only slow tests. Each gets its own process and a longer timeout.
+      {
+        plugins: [built],
+        test: { name: "deep", server, tags, include: ["test/**/*.deep.test.ts"], testTimeout: 300_000 },
+      },
     ],
     reporters: report ? ["default", skips, ["json", { outputFile: report }]] : ["default", skips],
   },
