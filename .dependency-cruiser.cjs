@@ -48,7 +48,7 @@ const clusterLayers = [
 ];
 /** The modules that assemble or observe a whole cluster. They are above all of its layers. */
 const clusterTop = [
-  ...["sections", "unfold", "wiring", "model", "drillModel"].map((name) => `^src/cluster/${name}\\.ts$`),
+  ...["sections", "unfold", "wiring", "model", "drillModel", "invariants"].map((name) => `^src/cluster/${name}\\.ts$`),
   "^src/cluster/trace/",
   "^src/cluster/stack/",
 ];

@@ -3,6 +3,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Architecture } from "../../src/architectures/architecture.js";
 import { ARCHITECTURES } from "../../src/architectures/registry.js";
+import { withInvariantChecks } from "../../src/cluster/invariants.js";
 import type { ClusterModel } from "../../src/cluster/model.js";
 import { doesOneJob, spansSites } from "../../src/cluster/traits.js";
 import { Role } from "../../src/cluster/vocabulary.js";
@@ -16,7 +17,6 @@ import { Column } from "../../src/solvers/simulation/observers/observation.js";
 import { Simulation } from "../../src/solvers/simulation/simulation.js";
 import { replicate } from "../../src/study/method/replications.js";
 import { watchOf } from "../solvers/simulation/watchOf.js";
-import { contradictions } from "./countByScanning.js";
 import { type Draft, dividedDraft, POLICIES, type Policy, quicker, specOf, withModes, withTroubles } from "./specs.js";
 
 const HOUR = 3600;
@@ -168,8 +168,7 @@ const LAWS: readonly Law[] = [
       const built = model(draft);
       const seconds = { up: 0, degraded: 0, down: 0 };
       let end = 0;
-      play(built, ({ world, now, due }) => {
-        expect(contradictions(built.cluster, world)).toEqual([]);
+      play(withInvariantChecks(built), ({ world, now, due }) => {
         const level = levelsOf(built, world);
         const is = level("down") === 1 ? "down" : level("served") < 1 ? "degraded" : "up";
         expect(level("degraded")).toBe(is === "degraded" ? 1 : 0);

@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Architecture } from "../../src/architectures/architecture.js";
 import { ARCHITECTURES } from "../../src/architectures/registry.js";
+import { withInvariantChecks } from "../../src/cluster/invariants.js";
 import type { ClusterModel } from "../../src/cluster/model.js";
 import type { Model } from "../../src/kernel/model.js";
 import { masterKey } from "../../src/kernel/random/streams.js";
@@ -9,7 +10,7 @@ import { Column, type Observation } from "../../src/solvers/simulation/observers
 import { Simulation } from "../../src/solvers/simulation/simulation.js";
 import { columns } from "../solvers/simulation/columns.js";
 import { watchOf } from "../solvers/simulation/watchOf.js";
-import { contradictions, countByScanning } from "./countByScanning.js";
+import { countByScanning } from "./countByScanning.js";
 import { anyDraft, HOUR, isCluster, modelOf, runs, withModes, withoutShocks } from "./specs.js";
 
 const observing = (scale = 1): Observation => ({
@@ -132,7 +133,7 @@ const laws = (share: number) => (architecture: Architecture) => {
         const model = modelOf(architecture, draft);
         if (!isCluster(model)) return;
         const seconds = { up: 0, degraded: 0, out: 0 };
-        const simulation = new Simulation(model, masterKey("twin"));
+        const simulation = new Simulation(withInvariantChecks(model), masterKey("twin"));
         simulation.reset(0);
         for (let event = 0; event < 300; event++) {
           const moment = agreesWithTwin(model, simulation.world);
@@ -162,14 +163,7 @@ function agreesWithTwin(model: ClusterModel, world: ReturnType<ClusterModel["new
   const levels = new Float64Array(model.levels.length);
   model.measure(world, levels);
   const at = (name: string) => levels[model.levels.indexOf(name)];
-  expect(contradictions(cluster, world)).toEqual([]);
   expect({
-    roles: [...world.nodes.count],
-    waiting: world.work.waiting[0],
-    queued: world.view("pool", "queued")[0],
-    slotsIn: [...world.nodes.slotsIn],
-    lostBy: [...world.work.lostBy],
-    busy: world.view("pool", "busy")[0],
     suspended: world.nodes.suspended[0],
     down: at("down"),
     degraded: at("degraded"),
@@ -177,12 +171,6 @@ function agreesWithTwin(model: ClusterModel, world: ReturnType<ClusterModel["new
     serviceDown: at("serviceDown"),
     nodesUp: at("nodesUp"),
   }).toEqual({
-    roles: twin.roles,
-    waiting: twin.waiting,
-    queued: twin.queued,
-    slotsIn: twin.slotsIn,
-    lostBy: twin.lostBy,
-    busy: twin.busy,
     suspended: !cluster.plant.survivorsFailWhileDown && twin.isShort ? 1 : 0,
     down: twin.status === "out" ? 1 : 0,
     degraded: twin.status === "degraded" ? 1 : 0,

@@ -72,7 +72,7 @@ export const repair: ClusterPart = {
 };
 
 /** One pool of crews for all, and one for each rack, each failure domain and each way to fail that has crews of its own. */
-function crewPools({ plant, nodes, faults }: Cluster): Pick<Repair, "crews" | "poolOf" | "experts"> {
+export function crewPools({ plant, nodes, faults }: Cluster): Pick<Repair, "crews" | "poolOf" | "experts"> {
   const { crews, membership, sites = [] } = plant;
   const pools = [crews];
   const poolOf = new Int32Array(nodes);

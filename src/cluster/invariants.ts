@@ -1,0 +1,198 @@
+import type { Cluster } from "./cluster.js";
+import type { ClusterWorld } from "./clusterWorld.js";
+import type { ClusterModel } from "./model.js";
+import { crewPools } from "./repair/repair.js";
+import { isIn, sitesWithNodes } from "./site/sitesSpec.js";
+import { Unit } from "./storage/units.js";
+import { NO_ORIGIN, ROLES, Role } from "./vocabulary.js";
+
+const { IDLE, ACTIVE, TAKING, MANUAL, STOPPED, CLAIMING, RIVAL, RECONCILING, LOST, BROKEN, LATENT, RESTARTING } = Role;
+const REBUILDING_ROLES: readonly number[] = [Role.DECLARING, Role.PROVISIONING, Role.RESTORING];
+const ROLES_WITH_SLOT: readonly number[] = [ACTIVE, TAKING, MANUAL, STOPPED, RECONCILING, ...REBUILDING_ROLES];
+const ROLES_WITHOUT_SLOT: readonly number[] = [IDLE, LATENT, CLAIMING, RIVAL];
+
+/** Asserts one invariant. `index` is the number of the node, slot or other member that the name of the invariant begins with. */
+type Assert = (invariant: string, holds: boolean, index?: number) => void;
+
+/**
+ * Wraps a cluster model so that its invariants are asserted at the start and after every handler; results do not change. This is for
+ * tests: each check scans the whole state, and a model that is not wrapped pays nothing. To check a stack, wrap the models of its services.
+ * @throws Error from a handler. It names the activity, each violated invariant, and the node or slot that violates it.
+ */
+export function withInvariantChecks<M extends ClusterModel>(model: M): M {
+  const checked: Pick<ClusterModel, "begin" | "fire"> = {
+    begin(world, declare) {
+      model.begin(world, declare);
+      assertInvariants(model.cluster, world, "at the start");
+    },
+    fire(activity, subject, world, declare) {
+      const result = model.fire(activity, subject, world, declare);
+      const { name, group } = model.activities[activity]!;
+      assertInvariants(model.cluster, world, `after "${name}" of ${model.layout.groups[group]!.name} ${subject}`);
+      return result;
+    },
+  };
+  return { ...model, ...checked };
+}
+
+function assertInvariants(cluster: Cluster, world: ClusterWorld, when: string): void {
+  const violations: string[] = [];
+  const assert: Assert = (invariant, holds, index) => {
+    if (!holds) violations.push(index === undefined ? invariant : invariant.replace(":", ` ${index}:`));
+  };
+  for (const check of CHECKS) check(cluster, world, assert);
+  if (violations.length > 0) throw new Error(`Invariant violated ${when}:\n${violations.join("\n")}`);
+}
+
+const CHECKS = [checkSlots, checkNodes, checkRepairs, checkPods, checkMembership, checkSites, checkStorage];
+
+function checkSlots({ plant }: Cluster, { nodes, work, view }: ClusterWorld, assert: Assert): void {
+  const [slots, roles] = plant.room ? [view("place", "slot"), view("place", "state")] : [nodes.slotOf, nodes.role];
+  const holders = new Int32Array(plant.slots);
+  for (const [holder, slot] of slots.entries()) {
+    if (slot < 0) continue;
+    holders[slot]!++;
+    assert(
+      "slot: has a cause of loss unless served",
+      (roles[holder] === ACTIVE) === (work.origin[slot] === NO_ORIGIN),
+      slot,
+    );
+  }
+  for (const [slot, ticket] of work.waitingTurn.entries()) {
+    assert("slot: has one holder, or waits for one", holders[slot] === (ticket > 0 ? 0 : 1), slot);
+    assert("slot: is not served while it waits", ticket === 0 || work.origin[slot] !== NO_ORIGIN, slot);
+  }
+  for (let role = 0; role < ROLES; role++) {
+    assert("role: counts its nodes", nodes.count[role] === count(nodes.role, (other) => other === role), role);
+    const held = count(roles, (other, holder) => other === role && slots[holder]! >= 0);
+    assert("role: counts the slots held in it", nodes.slotsIn[role] === held, role);
+  }
+  for (const [origin, lost] of work.lostBy.entries())
+    assert("cause of loss: counts its slots", lost === count(work.origin, (other) => other === origin), origin);
+  assert("slot queue: counts the waiting slots", work.waiting[0] === count(work.waitingTurn, (ticket) => ticket > 0));
+  assert("slot queue: has distinct, issued tickets", hasValidTickets(work.waitingTurn, work.tickets[0]!));
+}
+
+function checkNodes(cluster: Cluster, { nodes, work, live }: ClusterWorld, assert: Assert): void {
+  const { plant, parts, firstPart, faults, hasSpares, membership } = cluster;
+  const evictsAtOnce = hasSpares && !membership && !plant.evictions && !faults.some(({ held }) => held);
+  const anySpareTakesOver = !membership && !plant.recovery && !plant.room;
+  for (const [node, role] of nodes.role.entries()) {
+    const needsSlot = ROLES_WITH_SLOT.includes(role) || (role === BROKEN && !hasSpares);
+    const allowsNoSlot = ROLES_WITHOUT_SLOT.includes(role) || (role === BROKEN && evictsAtOnce);
+    assert("node: holds a slot as its role requires", nodes.slotOf[node]! < 0 ? !needsSlot : !allowsNoSlot, node);
+    assert("node: has a fault exactly while it is down", role >= LOST === nodes.fault[node]! >= 0, node);
+    const isSpare = anySpareTakesOver && role === IDLE && !live.gates.isBehind(node);
+    assert("node: is not idle while a slot waits", !isSpare || work.waiting[0] === 0, node);
+    if (role >= LOST) continue;
+    const failed = nodes.failed.subarray(firstPart[node], firstPart[node + 1]);
+    const own = parts.slice(firstPart[node], firstPart[node + 1]);
+    const countWorking = (fault: number): number => count(failed, (is, i) => is === 0 && own[i]!.fault === fault);
+    assert(
+      "node: is up only with enough components",
+      own.every(({ fault, mode }) => countWorking(fault) >= mode.parts.need),
+      node,
+    );
+  }
+}
+
+function checkRepairs(cluster: Cluster, { nodes, work, live, view }: ClusterWorld, assert: Assert): void {
+  const { crews, poolOf, experts } = crewPools(cluster);
+  const [tickets, busy, queued] = [view("node", "turn"), view("pool", "busy"), view("pool", "queued")];
+  const poolNeeded = nodes.fault.map((fault, node) => {
+    const isRepairable = (nodes.role[node] === BROKEN || nodes.role[node] === RESTARTING) && live.gates.mayRepair(node);
+    const needsCrew = isRepairable && cluster.faults[fault]?.needsCrew === true;
+    assert("node: queues only if it needs a crew", needsCrew || tickets[node] === 0, node);
+    return !needsCrew ? -1 : experts[fault]! < 0 ? poolOf[node]! : experts[fault]!;
+  });
+  for (const [pool, size] of crews.entries()) {
+    const waiting = count(poolNeeded, (needed, node) => needed === pool && tickets[node]! > 0);
+    const inRepair = count(poolNeeded, (needed) => needed === pool) - waiting;
+    assert("crew pool: has one crew in use for each repair", busy[pool] === inRepair && inRepair <= size, pool);
+    assert("crew pool: counts the nodes in its queue", queued[pool] === waiting, pool);
+    const isFree = busy[pool]! < size && live.gates.hasPart();
+    assert("crew pool: has no queue while a crew and a part are free", !isFree || queued[pool] === 0, pool);
+  }
+  assert("crew queue: has distinct, issued tickets", hasValidTickets(tickets, work.tickets[0]!));
+  if (cluster.plant.spareParts) assert("stock: is not negative", view("shelf", "left")[0]! >= 0);
+}
+
+function checkPods({ plant }: Cluster, { nodes, work, view }: ClusterWorld, assert: Assert): void {
+  const { room, spread } = plant;
+  if (!room) return;
+  const [slots, states, cordoned] = [view("place", "slot"), view("place", "state"), view("node", "cordoned")];
+  for (const [node, held] of view("node", "held").entries()) {
+    const isUp = nodes.role[node]! < LOST;
+    const own = slots.subarray(node * room, (node + 1) * room);
+    assert("node: counts its pods", held === count(own, (slot) => slot >= 0), node);
+    assert(
+      "node: is up exactly while its pods are",
+      own.every((slot, i) => slot < 0 || isUp === states[node * room + i]! < LOST),
+      node,
+    );
+    const isSchedulable = isUp && held < room && cordoned[node] === 0 && spread !== "required";
+    assert("node: has no room while a pod waits", !isSchedulable || work.waiting[0] === 0, node);
+  }
+}
+
+function checkMembership({ plant }: Cluster, { nodes, membership }: ClusterWorld, assert: Assert): void {
+  if (!membership) return;
+  const { next, may, able, stopping, isolation } = membership;
+  const { whenLost, commits } = plant.membership!.quorum;
+  for (const [node, role] of nodes.role.entries()) {
+    const follower = nodes.role[next[node]!];
+    assert("node: claims a slot only behind its holder", role !== CLAIMING || next.includes(node), node);
+    assert(
+      "node: is followed only by a claimant or rival",
+      next[node]! < 0 || follower === CLAIMING || follower === RIVAL,
+      node,
+    );
+    // A platform has its own rules for a node that is cut off.
+    const mustStop = whenLost === "stop" && !isolation && (commits ? able : may)[node] === 0;
+    assert(
+      "node: serves without quorum only while stopping",
+      role !== ACTIVE || !mustStop || stopping[node]! > 0,
+      node,
+    );
+  }
+}
+
+function checkSites({ plant }: Cluster, { nodes, work, view }: ClusterWorld, assert: Assert): void {
+  const { sites, recovery, rebuild } = plant;
+  if (!sites) return;
+  const [down, dark] = [view("domain", "down"), view("node", "dark")];
+  const serving =
+    recovery && view("recovery", "stage")[0] === 0 && sitesWithNodes(sites)[view("recovery", "charge")[0]!];
+  for (const [node, role] of nodes.role.entries()) {
+    const failedDomains = count(down, (isDown, domain) => isDown === 1 && isIn(sites[domain]!, node));
+    assert("node: counts the failed domains around it", dark[node] === failedDomains, node);
+    // A server is rebuilt elsewhere from its backup, without waiting for its domain.
+    if (!rebuild) assert("node: is down in a failed domain", failedDomains === 0 || role >= LOST, node);
+    if (serving && isIn(serving, node))
+      assert("node: is not idle while a slot waits", role !== IDLE || work.waiting[0] === 0, node);
+    else if (recovery) assert("node: serves only at the site in charge", role !== ACTIVE, node);
+  }
+}
+
+function checkStorage({ plant }: Cluster, { work, view }: ClusterWorld, assert: Assert): void {
+  if (!plant.storage) return;
+  const read = (field: string): number => view("storage", field)[0]!;
+  const countUnits = (state: number): number => count(view("unit", "lost"), (other) => other === state);
+  const [gone, out, down] = [countUnits(Unit.GONE), countUnits(Unit.OUT), countUnits(Unit.DOWN)];
+  assert("storage: counts its missing units", read("gone") === gone && read("missing") === gone + out + down);
+  assert("storage: counts the units in its queue", read("waiting") === count(view("unit", "turn"), (turn) => turn > 0));
+  assert("storage: rebuilds or queues every lost unit", read("rebuilding") + read("waiting") === gone + out);
+  const isUnavailable = read("headDown") + read("dataLost") + read("dark") > 0;
+  assert("storage: halts the service while it is unavailable", !isUnavailable || work.halted[0]! > 0);
+}
+
+function hasValidTickets(queue: Int32Array, issued: number): boolean {
+  const tickets = queue.filter((ticket) => ticket > 0);
+  return new Set(tickets).size === tickets.length && tickets.every((ticket) => ticket <= 1 + issued);
+}
+
+function count(cells: Int32Array, matches: (value: number, index: number) => boolean): number {
+  let total = 0;
+  for (let i = 0; i < cells.length; i++) if (matches(cells[i]!, i)) total++;
+  return total;
+}
