@@ -65,7 +65,6 @@ export {
   stackAsync,
   verifyAsync,
 } from "./parallel/twins.js";
-export type { PlanResult } from "./planner/planResult.js";
 /** What each platform does between a fault and the service restored. */
 export type { FaultKind } from "./platforms/protocol.js";
 export type { Platform } from "./platforms/registry.js";
@@ -73,6 +72,7 @@ export type { Chart } from "./report/charts/chart.js";
 export type { Comparison, Difference } from "./results/comparison.js";
 export type { DrillResult } from "./results/drill.js";
 export type { AgainstHistory, Fit, HistoryForecast } from "./results/fit.js";
+export type { PlanResult } from "./results/plan.js";
 export type { Cost, Estimate, Quantiles, Result } from "./results/result.js";
 export type { Imported, Review } from "./results/review.js";
 export type { SloFigures, SloResult } from "./results/slo.js";

@@ -1,8 +1,8 @@
 import type { Problem } from "../input/diagnostics/problem.js";
 import { plan as planFor } from "../planner/plan.js";
-import type { PlanResult } from "../planner/planResult.js";
 import type { Comparison } from "../results/comparison.js";
 import type { DrillResult } from "../results/drill.js";
+import type { PlanResult } from "../results/plan.js";
 import type { Result } from "../results/result.js";
 import type { StackResult } from "../results/stack.js";
 import type { Check } from "../results/verify.js";

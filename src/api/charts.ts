@@ -1,5 +1,4 @@
 import type { TopLevelSpec } from "vega-lite";
-import type { PlanResult } from "../planner/planResult.js";
 import type { Chart } from "../report/charts/chart.js";
 import {
   type Charts,
@@ -15,6 +14,7 @@ import { type Theme, themed } from "../report/charts/style/theme.js";
 import type { Comparison } from "../results/comparison.js";
 import type { DrillResult } from "../results/drill.js";
 import type { Fit } from "../results/fit.js";
+import type { PlanResult } from "../results/plan.js";
 import type { Result } from "../results/result.js";
 import type { StackResult } from "../results/stack.js";
 import { wrongArgument } from "./given.js";

@@ -1,7 +1,7 @@
 import { InputProblems } from "../api/inputProblems.js";
 import type { HistoryOptions } from "../importers/outages/options.js";
 import type { Source } from "../input/source/source.js";
-import { DAY } from "../input/units/period.js";
+import { DAY } from "../input/units/time.js";
 import type { ServiceHours } from "../objectives/availability.js";
 import type { Result } from "../results/result.js";
 import type { StackResult } from "../results/stack.js";

@@ -1,5 +1,6 @@
 import { findFixedZone, parseOffset, type TimeZone } from "../input/dates/timeZone.js";
-import { DAY } from "../input/units/period.js";
+import { DAY } from "../input/units/time.js";
+import { getOrCompute } from "../kernel/remembered.js";
 
 /**
  * Finds a time zone by its IANA name (`Europe/Berlin`) or as a fixed offset; undefined where there is none. The rules of named zones come
@@ -25,8 +26,7 @@ export function findTimeZone(name: string): TimeZone | undefined {
     ) ?? 0;
   const midnights = new Map<number, number>();
   const atMidnight = (day: number): number => {
-    if (!midnights.has(day)) midnights.set(day, lookUp(day * DAY));
-    return midnights.get(day)!;
+    return getOrCompute(midnights, day, () => lookUp(day * DAY));
   };
   return {
     name,

@@ -1,6 +1,16 @@
 interface Memory<Key, Value> {
+  has(key: Key): boolean;
   get(key: Key): Value | undefined;
   set(key: Key, value: Value): unknown;
+}
+
+/** Returns the cached value for `key`, computing and storing it on the first request. */
+export function getOrCompute<Key, Value>(cache: Memory<Key, Value>, key: Key, compute: (key: Key) => Value): Value {
+  const cached = cache.get(key);
+  if (cached !== undefined || cache.has(key)) return cached as Value;
+  const value = compute(key);
+  cache.set(key, value);
+  return value;
 }
 
 /** The same function, which finds each answer once. One that outlives its keys is given a WeakMap. */
@@ -8,27 +18,17 @@ export function remembered<Key, Value>(
   find: (key: Key) => Value,
   memory: NoInfer<Memory<Key, Value>> = new Map(),
 ): (key: Key) => Value {
-  return (key) => {
-    let value = memory.get(key);
-    if (value === undefined) {
-      value = find(key);
-      memory.set(key, value);
-    }
-    return value;
-  };
+  return (key) => getOrCompute(memory, key, find);
 }
 
-const MOST = 256;
+/** A cache for the life of the process: it empties itself when it reaches `capacity` entries. */
+export class BoundedCache<Value> extends Map<string, Value> {
+  constructor(private readonly capacity = 256) {
+    super();
+  }
 
-/** Makes each thing once for what it is about, which is plain data: the candidates of a plan ask for the same laws again and again. */
-export function madeOnce<Made>(): (about: unknown, make: () => Made) => Made {
-  const known = new Map<string, Made>();
-  return (about, make) => {
-    const key = JSON.stringify(about);
-    if (!known.has(key)) {
-      if (known.size >= MOST) known.clear();
-      known.set(key, make());
-    }
-    return known.get(key)!;
-  };
+  override set(key: string, value: Value): this {
+    if (this.size >= this.capacity) this.clear();
+    return super.set(key, value);
+  }
 }

@@ -1,5 +1,6 @@
 import { lossKinds } from "../cluster/disruption/dataLoss.js";
 import { classNumber, DISRUPTION_CLASSES } from "../cluster/disruption/disruptionClass.js";
+import { YEAR } from "../input/units/time.js";
 import { expm1 } from "../kernel/math/maths.js";
 import type { Model } from "../kernel/model.js";
 import { atMostAll, complement, type Estimate, times, UNKNOWN } from "../kernel/statistics/estimates.js";
@@ -11,7 +12,7 @@ import { ratioInterval } from "../kernel/statistics/means/ratio.js";
 import { compensatedSum } from "../kernel/statistics/sum.js";
 import type { Violations } from "../objectives/rtoResult.js";
 import { withoutAny } from "../objectives/verdict.js";
-import { Column, UNSEEN_OUTAGE, YEAR } from "../solvers/simulation/observers/observation.js";
+import { Column, UNSEEN_OUTAGE } from "../solvers/simulation/observers/observation.js";
 import { estimateCompliance, type OnTime, selectTestRate } from "./compliance.js";
 import { type Figures, NONE_FOLLOWED } from "./figures.js";
 import { foundBy } from "./list.js";

@@ -1,7 +1,8 @@
+import { YEAR } from "../input/units/time.js";
 import { bunched } from "../kernel/statistics/bunched.js";
 import { type Estimate, exactly, times, UNKNOWN } from "../kernel/statistics/estimates.js";
 import { positiveTotalInterval } from "../kernel/statistics/means/positiveTotal.js";
-import { type Charges, Column, UNSEEN_OUTAGE, YEAR } from "../solvers/simulation/observers/observation.js";
+import { type Charges, Column, UNSEEN_OUTAGE } from "../solvers/simulation/observers/observation.js";
 import type { Sample } from "./sample.js";
 
 /** Where no outage was seen that costs more than its seconds, one would last for so many of the longest mean repairs: of exponential ones, one in twenty does. */

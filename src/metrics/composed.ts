@@ -1,5 +1,6 @@
 import { z } from "zod";
-import { formatDuration, YEAR } from "../input/units/duration.js";
+import { formatDuration } from "../input/units/duration.js";
+import { YEAR } from "../input/units/time.js";
 import { type Estimate, times, UNKNOWN } from "../kernel/statistics/estimates.js";
 import { found, isKnown } from "./figure.js";
 import { estimate, number } from "./forms.js";

@@ -3,21 +3,22 @@ import { classNumber, type DisruptionClass } from "../cluster/disruption/disrupt
 import { serviceLevel, serviceOutages } from "../cluster/stack/stackModel.js";
 import { Mark } from "../cluster/vocabulary.js";
 import { said } from "../input/format/said.js";
+import { YEAR } from "../input/units/time.js";
 import { DOWN, type Model, SERVICE_DOWN } from "../kernel/model.js";
+import { remembered } from "../kernel/remembered.js";
 import { type Estimate, exactly, plus, UNKNOWN } from "../kernel/statistics/estimates.js";
 import { type Chain, levelVector, riseRates, worthOf } from "../solvers/markov/stateSpace/chain.js";
 import type { EnumerateOptions } from "../solvers/markov/stateSpace/enumerate.js";
 import { longRunMean } from "../solvers/markov/steadyState/steadyState.js";
 import { meanTimeToFirstOutage } from "../solvers/markov/transient/firstPassage.js";
 import { mission } from "../solvers/markov/transient/mission.js";
-import { YEAR } from "../solvers/simulation/observers/observation.js";
 import { selectTestRate } from "./compliance.js";
 import { causeOf, type Figures, NONE_FOLLOWED } from "./figures.js";
 import { type IndependentOutage, putInSeries } from "./inSeries.js";
 import { insightOf } from "./insight.js";
 import { type Likened, likeTheLaws } from "./likeTheLaws.js";
 import { foundBy } from "./list.js";
-import { once, type Reader, servicesOf } from "./reader.js";
+import { type Reader, servicesOf } from "./reader.js";
 import { offNote, replacedLaws, replacedNote } from "./replaced.js";
 import { exactYear } from "./yearlyDowntime.js";
 
@@ -113,11 +114,11 @@ const RISING = {
 function chainOf(model: Model, { chain, pi }: Likened, horizon: number, forgotten: number): Reader {
   const { services } = model;
   const has = (name: string) => chain.levelNames.includes(name);
-  const level = once((name: string) =>
+  const level = remembered((name: string) =>
     has(name) ? longRunMean(pi, levelVector(chain, chain.levelNames.indexOf(name))) : 0,
   );
   const rising = (at: number) => exactly(rises(chain, pi, at) * YEAR);
-  const overMission = once((event: keyof typeof RISING) =>
+  const overMission = remembered((event: keyof typeof RISING) =>
     horizon < forgotten ? null : mission(chain, horizon, chain.levelNames.indexOf(RISING[event]), pi),
   );
   const inMission = (event: keyof typeof RISING, what: "downtime" | "outages" | "unreliability") => {

@@ -1,8 +1,8 @@
 import type { DisruptionClass } from "../cluster/disruption/disruptionClass.js";
 import type { Phase } from "../cluster/vocabulary.js";
+import { YEAR } from "../input/units/time.js";
 import { exp } from "../kernel/math/maths.js";
 import { type Estimate, exactly, plus, times } from "../kernel/statistics/estimates.js";
-import { YEAR } from "../solvers/simulation/observers/observation.js";
 import type { Reader } from "./reader.js";
 
 /** A cause of outages of the whole service that is independent of everything in a model. */

@@ -1,4 +1,4 @@
-import { YEAR } from "../input/units/duration.js";
+import { YEAR } from "../input/units/time.js";
 import { complement, type Estimate, nines, times } from "../kernel/statistics/estimates.js";
 import { exceededOnceIn, mission, perService, splitBrain } from "./composed.js";
 import { type Basis, following, found, isKnown } from "./figure.js";

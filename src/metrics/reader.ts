@@ -80,12 +80,3 @@ export function levelsAtFirst(model: Model): Float64Array {
   model.measure(model.newWorld(), levels);
   return levels;
 }
-
-/** A function that works out each answer once. */
-export function once<Name, Of>(answer: (name: Name) => Of): (name: Name) => Of {
-  const known = new Map<Name, Of>();
-  return (name) => {
-    if (!known.has(name)) known.set(name, answer(name));
-    return known.get(name)!;
-  };
-}

@@ -1,6 +1,8 @@
 import { lossKinds } from "../cluster/disruption/dataLoss.js";
 import { classNumber, DISRUPTION_CLASSES } from "../cluster/disruption/disruptionClass.js";
+import { HOUR, YEAR } from "../input/units/time.js";
 import { DOWN, type Model } from "../kernel/model.js";
+import { remembered } from "../kernel/remembered.js";
 import { bunched } from "../kernel/statistics/bunched.js";
 import type { Durations } from "../kernel/statistics/durations/durations.js";
 import { complement, type Estimate, type Quantiles, times, UNKNOWN } from "../kernel/statistics/estimates.js";
@@ -14,14 +16,14 @@ import { shareOfTime } from "../kernel/statistics/shares/shareOfTime.js";
 import { compensatedSum } from "../kernel/statistics/sum.js";
 import type { Violations } from "../objectives/rtoResult.js";
 import { withoutAny } from "../objectives/verdict.js";
-import { Column, UNSEEN_OUTAGE, YEAR } from "../solvers/simulation/observers/observation.js";
+import { Column, UNSEEN_OUTAGE } from "../solvers/simulation/observers/observation.js";
 import { credits, dearer } from "./charges.js";
 import { selectTestRate } from "./compliance.js";
 import { causeOf, type Figures } from "./figures.js";
 import { foundBy } from "./list.js";
 import { comesLater, goesOn, missionCount, missionDowntime, missionShare } from "./mission.js";
 import { spreadOf } from "./quantiles.js";
-import { type Event, levelsAtFirst, once, type Reader, servicesOf } from "./reader.js";
+import { type Event, levelsAtFirst, type Reader, servicesOf } from "./reader.js";
 import {
   estimateSampleCompliance,
   lossCounts,
@@ -89,7 +91,7 @@ function replicationsOf(model: Model, sample: Sample, mttf: Estimate | null, lev
   const atLevel = (name: string) => secondsAt(sample, name);
   const shareOf = (totals: Float64Array, events = bunched(totals, horizon), unseen = unseenOutage) =>
     downtimeInterval(totals, horizon, events, level, unseen, 1);
-  const shareOfLevel = once((name: string) => {
+  const shareOfLevel = remembered((name: string) => {
     if (name === "down") return shareOf(atLevel(name), outageEvents(sample));
     // Of all services together: one that is down adds its share.
     if (name === "serviceDown")
@@ -97,7 +99,7 @@ function replicationsOf(model: Model, sample: Sample, mttf: Estimate | null, lev
     return shareOf(atLevel(name));
   });
   const perYear = (totals: Float64Array) => times(shareOfTime(totals, horizon, level, unseenOutage), YEAR);
-  const often = once((event: Event): Estimate => {
+  const often = remembered((event: Event): Estimate => {
     if (event === "serviceOutages") return times(countPerYear(sample, Column.SERVICE_OUTAGES, level), 1 / services);
     if (event === "dataLosses") return countPerYear(sample, lossCounts(sample, BY_STORAGE), level);
     return countPerYear(sample, event === "splits" ? Column.SPLITS : Column.OUTAGES, level);
@@ -236,7 +238,7 @@ export function cutNote(sample: Table): string[] {
 function unseenNote(unavailability: Interval, unseenOutage: number): string[] {
   if (unavailability.mean !== null) return [];
   return [
-    `no outage was seen: downtime is bounded as the highest plausible rate of outages times ${unseenOutage / 3600} h, the longest mean repair (model-based)`,
+    `no outage was seen: downtime is bounded as the highest plausible rate of outages times ${unseenOutage / HOUR} h, the longest mean repair (model-based)`,
   ];
 }
 

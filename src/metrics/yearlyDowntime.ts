@@ -1,10 +1,10 @@
+import { YEAR } from "../input/units/time.js";
 import { SERVICE_DOWN } from "../kernel/model.js";
 import type { Durations } from "../kernel/statistics/durations/durations.js";
 import { atMost, exactly } from "../kernel/statistics/estimates.js";
 import { clopperPearson } from "../kernel/statistics/shares/clopperPearson.js";
 import { type Chain, levelVector } from "../solvers/markov/stateSpace/chain.js";
 import { occupation } from "../solvers/markov/transient/occupation.js";
-import { YEAR } from "../solvers/simulation/observers/observation.js";
 import type { YearlyDowntime } from "./forms.js";
 
 /** What a single year is held against. */

@@ -3,6 +3,7 @@ import { availabilityShare, dayHours } from "../input/document/fields.js";
 import { share } from "../input/format/numbers.js";
 import { type DayHours, formatDayHours } from "../input/units/dayHours.js";
 import { formatShare } from "../input/units/share.js";
+import { DAY } from "../input/units/time.js";
 import { complement, exactly } from "../kernel/statistics/estimates.js";
 import { bound } from "./bound.js";
 import { formatFewObservations, weighUnavailability } from "./evidence.js";
@@ -96,7 +97,7 @@ export interface ServiceHours {
   readonly days: number;
 }
 
-const WHOLE_DAY: DayHours = { from: 0, to: 86_400 };
+const WHOLE_DAY: DayHours = { from: 0, to: DAY };
 
 /** Undefined where it has to be up at any time. */
 export const serviceHoursOf = ({ hours, days }: Hours): ServiceHours | undefined =>

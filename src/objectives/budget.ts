@@ -1,6 +1,6 @@
 import { moneyRate } from "../input/document/fields.js";
 import { sum } from "../input/format/numbers.js";
-import { YEAR } from "../input/units/duration.js";
+import { YEAR } from "../input/units/time.js";
 import { oneFigure } from "./bound.js";
 import { moneyPer, type Period, YEARLY } from "./moneyPer.js";
 import type { Objective } from "./objective.js";

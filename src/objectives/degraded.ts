@@ -1,6 +1,7 @@
 import { timeShare } from "../input/document/fields.js";
 import { duration } from "../input/format/numbers.js";
-import { formatDuration, YEAR } from "../input/units/duration.js";
+import { formatDuration } from "../input/units/duration.js";
+import { YEAR } from "../input/units/time.js";
 import { exactly, times } from "../kernel/statistics/estimates.js";
 import type { Interval } from "../kernel/statistics/interval.js";
 import { bound } from "./bound.js";

@@ -1,6 +1,7 @@
 import type { Warning } from "../cluster/section.js";
 import { counted } from "../input/format/said.js";
 import type { Law } from "../kernel/distributions/law.js";
+import { findFirstInteger } from "../kernel/math/bisection.js";
 import { exp, log } from "../kernel/math/maths.js";
 import { remembered } from "../kernel/remembered.js";
 import type { Interval } from "../kernel/statistics/interval.js";
@@ -95,12 +96,7 @@ function weigh(
   if (judge(measured) !== "undecided") return { estimate, verdict: judge(estimate) };
   const count = Math.min(...observations.map(({ sample }) => sample.values.length));
   const isSettled = (minCount: number) => judge(widen(minCount)) !== "undecided";
-  let [tooFew, enough] = [count, MAX_OBSERVATIONS];
-  while (enough - tooFew > 1) {
-    const middle = (tooFew + enough) >>> 1;
-    if (isSettled(middle)) enough = middle;
-    else tooFew = middle;
-  }
+  const enough = findFirstInteger(count, MAX_OBSERVATIONS, isSettled);
   return { estimate, verdict: "undecided", fewObservations: { count, needed: isSettled(enough) ? enough : null } };
 }
 

@@ -1,5 +1,6 @@
 import { sum } from "../input/format/numbers.js";
-import { A_YEAR, DAY, flowIn, HOUR, periods } from "../input/units/period.js";
+import { flowIn, periods } from "../input/units/period.js";
+import { DAY, HOUR, YEAR } from "../input/units/time.js";
 
 /** A time by which money is counted. */
 export interface Period {
@@ -9,7 +10,7 @@ export interface Period {
 
 export const HOURLY: Period = { seconds: HOUR, words: "an hour" };
 export const DAILY: Period = { seconds: DAY, words: "a day" };
-export const YEARLY: Period = { seconds: A_YEAR, words: "a year" };
+export const YEARLY: Period = { seconds: YEAR, words: "a year" };
 
 const PERIODS: readonly Period[] = [
   { seconds: 1, words: "a second" },
@@ -17,7 +18,7 @@ const PERIODS: readonly Period[] = [
   HOURLY,
   DAILY,
   { seconds: 7 * DAY, words: "a week" },
-  { seconds: A_YEAR / 12, words: "a month" },
+  { seconds: YEAR / 12, words: "a month" },
   YEARLY,
 ];
 

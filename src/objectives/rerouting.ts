@@ -3,8 +3,9 @@ import { DISRUPTION_CLASSES, type DisruptionClass } from "../cluster/disruption/
 import { isClusterModel } from "../cluster/model.js";
 import { DISRUPTION_OF } from "../cluster/site/sitesSpec.js";
 import { hasRedundantMembers } from "../cluster/work/work.js";
-import { formatDuration, YEAR } from "../input/units/duration.js";
+import { formatDuration } from "../input/units/duration.js";
 import { formatShare } from "../input/units/share.js";
+import { YEAR } from "../input/units/time.js";
 import { sumOf } from "../kernel/distributions/composite/sum.js";
 import type { Law } from "../kernel/distributions/law.js";
 import { exp } from "../kernel/math/maths.js";

@@ -1,5 +1,6 @@
 import type { LossCause } from "../cluster/disruption/dataLoss.js";
 import type { DisruptionClass } from "../cluster/disruption/disruptionClass.js";
+import type { Quantiles } from "../kernel/statistics/estimates.js";
 import type { Interval } from "../kernel/statistics/interval.js";
 
 export type Verdict = "met" | "missed" | "undecided";
@@ -58,14 +59,8 @@ export interface RtoResult extends ByClass<RtoOfClass> {
 }
 
 /** A distribution of what is lost, in seconds. */
-export interface LossQuantiles {
-  readonly mean: Interval;
-  readonly p5: Interval;
-  readonly p50: Interval;
-  readonly p95: Interval;
-  readonly p99: Interval;
+export interface LossQuantiles extends Omit<Quantiles, "max"> {
   readonly max: number | null;
-  readonly count: number;
 }
 
 export interface LossByCause {

@@ -1,5 +1,5 @@
 import { classNumber, DISRUPTION_CLASSES, type DisruptionClass } from "../cluster/disruption/disruptionClass.js";
-import { YEAR } from "../input/units/duration.js";
+import { YEAR } from "../input/units/time.js";
 import type { Interval } from "../kernel/statistics/interval.js";
 import { type AskedTime, classesOf, type OneTime, type TimesByClass } from "./byClass.js";
 import { type Evidence, weighShare } from "./evidence.js";

@@ -2,13 +2,11 @@ import { ARCHITECTURES } from "../architectures/registry.js";
 import { doesOneJob } from "../cluster/traits.js";
 import type { Problem } from "../input/diagnostics/problem.js";
 import type { Assumption } from "../input/presets/assumption.js";
-import { YEAR } from "../input/units/duration.js";
+import { HOUR, YEAR } from "../input/units/time.js";
 import { barredBy } from "./candidates/barred.js";
 import { purchasesOf } from "./candidates/candidates.js";
 import { workersOf } from "./candidates/sizes.js";
 import { type Asked, readQuestion } from "./question.js";
-
-const HOUR = 3600;
 
 /**
  * Gives a training job without a price of downtime the one that is known: while it makes no progress, its nodes are paid for and idle.

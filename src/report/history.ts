@@ -1,7 +1,7 @@
 import { powerOf } from "../input/format/digits.js";
 import { counted, said } from "../input/format/said.js";
 import { formatDuration, roughDuration } from "../input/units/duration.js";
-import { DAY } from "../input/units/period.js";
+import { DAY } from "../input/units/time.js";
 import type { AgainstHistory, Fit } from "../results/fit.js";
 import type { Estimate } from "../results/result.js";
 import { columns, inSections, listed, paintOf, type Section, type Style, titled, wrapped } from "./format/layout.js";

@@ -1,12 +1,11 @@
 import { sum } from "../input/format/numbers.js";
-import { formatDuration, YEAR } from "../input/units/duration.js";
+import { formatDuration } from "../input/units/duration.js";
 import type { MoneyRate } from "../input/units/money.js";
+import { DAY, MONTH, YEAR } from "../input/units/time.js";
 import { log } from "../kernel/math/maths.js";
 import type { NinesRow, NinesTable } from "../results/nines.js";
 import { columns, paintOf, type Style } from "./format/layout.js";
 
-const MONTH = YEAR / 12;
-const DAY = 86_400;
 const USUAL = [0.99, 0.999, 0.9999, 0.99999, 0.999999];
 
 /**

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import type { Filled } from "../metrics/forms.js";
 import { estimate, number, text } from "../metrics/forms.js";
 import { resultSchema } from "./result.js";
 
@@ -48,3 +49,17 @@ export const capacitySchema = z.object({
   notes: z.array(text).describe("What of the question was not looked at."),
   assumptions: resultSchema.shape.assumptions,
 });
+
+/** The answer of `capacity`. */
+export interface CapacityResult extends Filled<typeof capacitySchema> {}
+/**
+ * How a design carries more than one node can: every node serves all of it; each node has a part, and any spare takes any of them; or each
+ * part has a cluster of its own.
+ */
+export type Spread = CapacityResult["spread"];
+/** From when on how many nodes are needed. */
+export type CapacityStep = CapacityResult["steps"][number];
+/** A figure from presets, and what it is at the ends of their ranges. */
+export interface Range extends Filled<typeof range> {}
+/** Room kept for the loss of a zone, against nodes launched when it happens, at the end of the horizon. */
+export type ZoneLoss = NonNullable<CapacityResult["zoneLoss"]>;

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { DISRUPTION_CLASSES } from "../cluster/disruption/disruptionClass.js";
+import type { Filled } from "../metrics/forms.js";
 import { estimate, number, text, texts } from "../metrics/forms.js";
 import { OBJECTIVE_NAMES } from "../objectives/registry.js";
 import { SAFEGUARDS } from "../scenario/prices/safeguardsSchema.js";
@@ -22,6 +23,7 @@ const named = {
       "Practices to adopt beyond today's, which infrastructure pays for: canary, fast-rollback, on-call, overload-protection, dependency-fallbacks.",
     ),
 };
+const candidateName = z.object(named);
 const strategy = z.enum(["none", "dr", "ha", "ha+dr"]);
 const objective = z.enum(OBJECTIVE_NAMES);
 
@@ -190,7 +192,7 @@ export const planSchema = z
     asked: document.describe("The question as it was read, with what flags said."),
     recommendation: z
       .object({
-        candidate: z.object(named),
+        candidate: candidateName,
         scenario: document.describe("One copy of it as a scenario, which run accepts."),
         takesForGranted: texts.describe(
           "What it takes for granted beside what is bought: a vote at a third site, a person who declares, what was set.",
@@ -264,3 +266,32 @@ export const planSchema = z
     ),
   })
   .describe("Money a year for all copies, seconds a year for one service.");
+
+/** The answer of `plan`, as printed by `--json`. */
+export interface PlanResult extends Filled<typeof planSchema> {}
+/** A purchase by name: replay one copy of it with `run --arch … --nodes … --repair-contract …`. */
+export interface CandidateName extends Filled<typeof candidateName> {}
+/** A candidate as judged. Money a year for all copies, seconds a year for one service. */
+export interface Judged extends Filled<typeof judged> {}
+/** With all nodes, and with one lost, once what it served is taken over; null: nobody is left. */
+export type UnderLoad = NonNullable<Judged["underLoad"]>;
+/** Something to choose, with all that speaks for it and against it. */
+export interface Option extends Filled<typeof option> {}
+/** What an option is best for; `nearestInBudget`: where nothing does what is asked; `today`: what there is. */
+export type OptionKind = Option["is"][number];
+/** What a plan may not use, by its place in the needs. */
+export type Constraint = Filled<typeof constraint>;
+/** What makes the advice what it is. */
+export interface Decider extends Filled<typeof decider> {}
+/** An input at which the advice flips, the others held. */
+export interface Flip extends Filled<typeof flip> {}
+/** The least change of one objective with which something is feasible, the others held; or a constraint without which something is. */
+export interface Relaxation extends Filled<typeof relaxation> {}
+/** Why nothing is feasible. */
+export type Obstacle = NonNullable<PlanResult["obstacle"]>;
+/** Something to buy, for all copies. */
+export interface Purchase extends Filled<typeof purchase> {}
+/** Nodes that have to be there as the demand grows, in all copies. */
+export interface Growing extends Filled<typeof growing> {}
+/** How many candidates were searched: a race on common storms. Nobody's figures come from these. */
+export interface Search extends Filled<typeof search> {}

@@ -7,7 +7,7 @@ import { type Finding, MOST_PROBLEMS, type PathPart, quote } from "../input/diag
 import { lifeOf } from "../input/distributions/law.js";
 import { defaultsFrom } from "../input/presets/defaults.js";
 import { type Catalogue, namesUnder } from "../input/presets/presets.js";
-import { YEAR } from "../input/units/duration.js";
+import { YEAR } from "../input/units/time.js";
 import type { WrittenMode } from "./clusterFields.js";
 import { drillFindings } from "./drill/drill.js";
 import { experimentFindings } from "./drill/experimentChecks.js";

@@ -4,6 +4,7 @@ import { asMeant, type KnownNames } from "../input/document/asMeant.js";
 import { alike } from "../input/document/keys.js";
 import { writingsOfWords } from "../input/document/synonyms.js";
 import { type Catalogue, namesUnder } from "../input/presets/presets.js";
+import { getOrCompute } from "../kernel/remembered.js";
 import { REGISTERED } from "./checks.js";
 import { eatenByShell, flagOf, inFlags, type Overrides, overlaid, overrideOf, unfolded } from "./overrides.js";
 import { findModeWarnings, listHomonyms, listReservedModes } from "./ownModes.js";
@@ -122,8 +123,7 @@ const known = new WeakMap<Catalogue, KnownNames>();
 
 /** Names with presets, where a scenario may also have names of its own; looked up once for a catalogue. */
 function namesIn(catalogue: Catalogue, architectures: readonly string[]): KnownNames {
-  let names = known.get(catalogue);
-  if (names === undefined) {
+  const names = getOrCompute(known, catalogue, () => {
     const failures = listReservedModes(catalogue);
     const [contracts, like] = [namesUnder(catalogue, "repair"), namesUnder(catalogue, "prices")];
     const prices = [...like, ...like.flatMap((list) => namesUnder(catalogue, `prices.${list}`)), LIKE, EXCHANGE];
@@ -131,9 +131,8 @@ function namesIn(catalogue: Catalogue, architectures: readonly string[]): KnownN
       ...Object.fromEntries(MODE_KEYS.map((key) => [key, failures])),
       ...{ repairContract: contracts, repairContracts: contracts, like, prices: [...prices, ...contracts] },
     };
-    names = Object.fromEntries(Object.entries(lists).map(([key, list]) => [key, writingsOfWords(list)]));
-    known.set(catalogue, names);
-  }
+    return Object.fromEntries(Object.entries(lists).map(([key, list]) => [key, writingsOfWords(list)]));
+  });
   const designs = writingsOfWords(architectures, OTHER_NAMES);
   return { ...names, architecture: designs, architectures: designs };
 }

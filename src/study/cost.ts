@@ -1,11 +1,11 @@
 import type { Design } from "../architectures/architecture.js";
 import { designsFor } from "../architectures/registry.js";
 import { type DomainKind, holdsData, sitesWithNodes } from "../cluster/site/sitesSpec.js";
+import { YEAR } from "../input/units/time.js";
 import { plus } from "../kernel/statistics/estimates.js";
 import type { Figures } from "../metrics/figures.js";
 import type { Cost } from "../results/result.js";
 import type { Price, Scenario } from "../scenario/scenario.js";
-import { YEAR } from "../solvers/simulation/observers/observation.js";
 import { BAD_YEAR, estimateLostWork, estimatePaidShare, expectedShortfall, outageCosts } from "./outageCost.js";
 import { countSafeguardItems } from "./safeguardItems.js";
 

@@ -10,7 +10,7 @@ import type { NetworkSpec, WireSpec } from "../cluster/network/networkSpec.js";
 import type { PartitionKind } from "../cluster/network/partitions.js";
 import type { ClusterSpec } from "../cluster/spec.js";
 import type { Law } from "../kernel/distributions/law.js";
-import { madeOnce, remembered } from "../kernel/remembered.js";
+import { BoundedCache, getOrCompute, remembered } from "../kernel/remembered.js";
 import { platformNamed } from "../platforms/registry.js";
 import { clientsIncident } from "../platforms/shared/clients/withClients.js";
 import type { PlatformInForce, RtoAt, Scenario } from "../scenario/scenario.js";
@@ -45,9 +45,9 @@ export function listNetworkFaults({ network }: ClusterSpec): NetworkFault[] {
 
 type Timing = Pick<PartitionHandling, "timelines" | "network" | "failsOver" | "recovery" | "restart" | "resumption">;
 
-const timingOnce = madeOnce<CutTiming>();
-const outcomesOnce = madeOnce<SampledOutcome[] | undefined>();
-const resumptionOnce = madeOnce<PartitionHandling["resumption"]>();
+const timingOnce = new BoundedCache<CutTiming>();
+const outcomesOnce = new BoundedCache<SampledOutcome[] | undefined>();
+const resumptionOnce = new BoundedCache<PartitionHandling["resumption"]>();
 
 /**
  * Samples how long a platform takes over these network faults, from the incident models that its drills use.
@@ -60,7 +60,8 @@ export function sampleCutTiming(
 ): Timing {
   const about = [platform.name, platform.settings, objectives.rtoAt];
   const models = (kind: CutKind) => buildModels(platform, objectives.rtoAt, kind);
-  const sample = (kind: CutKind) => timingOnce([about, kind], () => distilCut(models(kind)));
+  const sample = (kind: CutKind) =>
+    getOrCompute(timingOnce, JSON.stringify([about, kind]), () => distilCut(models(kind)));
   const withVolume = afterVolumeMoves(spec.volume);
   const timelines: CutTimeline[][] = [];
   const addTimelines = (set: readonly CutTimeline[]): number =>
@@ -75,12 +76,12 @@ export function sampleCutTiming(
   );
   const outcomesFor = (kind: CutKind) =>
     remembered((duration: string) =>
-      outcomesOnce([about, kind, duration], () => splitByOutcome(sample(kind), durations.get(duration)!))?.map(
-        (outcome) => ({
-          ...outcome,
-          timelines: addTimelines(outcome.timelines),
-        }),
-      ),
+      getOrCompute(outcomesOnce, JSON.stringify([about, kind, duration]), () =>
+        splitByOutcome(sample(kind), durations.get(duration)!),
+      )?.map((outcome) => ({
+        ...outcome,
+        timelines: addTimelines(outcome.timelines),
+      })),
     );
   const outcomes = { partition: outcomesFor("partition"), linkDown: outcomesFor("linkDown") };
   const network = mapWires(spec.network ?? oneRack(spec.nodes), (wire, kind) => ({
@@ -97,7 +98,7 @@ export function sampleCutTiming(
     failsOver: timing.failsOver,
     recovery,
     restart: platformNamed(platform.name).startsAsAfter ? undefined : recovery,
-    resumption: resumptionOnce([about, main, [...durations.keys()]], () =>
+    resumption: getOrCompute(resumptionOnce, JSON.stringify([about, main, [...durations.keys()]]), () =>
       distilResumption(models(main), timing, [...durations.values()]),
     ),
   };

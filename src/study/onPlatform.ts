@@ -6,7 +6,7 @@ import { mixture } from "../kernel/distributions/composite/mixture.js";
 import { inTurn } from "../kernel/distributions/composite/sum.js";
 import { immediate } from "../kernel/distributions/immediate.js";
 import type { Law } from "../kernel/distributions/law.js";
-import { madeOnce } from "../kernel/remembered.js";
+import { BoundedCache, getOrCompute } from "../kernel/remembered.js";
 import type { FaultKind, Protocol } from "../platforms/protocol.js";
 import { platformNamed } from "../platforms/registry.js";
 import { clientsIncident } from "../platforms/shared/clients/withClients.js";
@@ -139,11 +139,11 @@ function classesOf(platform: PlatformInForce, fault: FaultKind, at: RtoAt): read
   return typeof laws === "string" ? [] : laws.classes;
 }
 
-const once = madeOnce<Distilled | Unseen>();
+const distilledCache = new BoundedCache<Distilled | Unseen>();
 
 function distilled({ name, settings }: PlatformInForce, fault: FaultKind, at: RtoAt): Distilled | Unseen {
   const protocol = platformNamed(name);
-  return once([name, settings, fault, at], () =>
+  return getOrCompute(distilledCache, JSON.stringify([name, settings, fault, at]), () =>
     at === "server"
       ? distil(protocol.incident(settings, fault))
       : distil(clientsIncident(protocol, settings, fault), "reached"),

@@ -1,4 +1,5 @@
 import { PRICED_DOWN, peakPriceFactor } from "../cluster/demands/priceProfile.js";
+import { YEAR } from "../input/units/time.js";
 import { normalQuantile } from "../kernel/math/special/distributions.js";
 import type { Durations } from "../kernel/statistics/durations/durations.js";
 import { complement, inAll, plus, times, UNKNOWN } from "../kernel/statistics/estimates.js";
@@ -8,7 +9,7 @@ import type { Estimate } from "../results/result.js";
 import { dearerBy } from "../scenario/prices/growingCost.js";
 import { creditFor } from "../scenario/prices/slaCredit.js";
 import type { Scenario } from "../scenario/scenario.js";
-import { type Charges, YEAR } from "../solvers/simulation/observers/observation.js";
+import type { Charges } from "../solvers/simulation/observers/observation.js";
 import type { HourlyCharges, HourlyPrice } from "../solvers/simulation/observers/pricedDowntime.js";
 
 /** The bad year: one in twenty is worse. */

@@ -3,7 +3,7 @@ import type { FailureModeSpec } from "../cluster/spec.js";
 import { inTurn } from "../kernel/distributions/composite/sum.js";
 import { exponential } from "../kernel/distributions/exponential.js";
 import { immediate } from "../kernel/distributions/immediate.js";
-import { madeOnce } from "../kernel/remembered.js";
+import { BoundedCache, getOrCompute } from "../kernel/remembered.js";
 import { platformNamed } from "../platforms/registry.js";
 import { clientsIncident } from "../platforms/shared/clients/withClients.js";
 import { endingAfter, inTime } from "../platforms/shared/incident/endingAfter.js";
@@ -52,18 +52,22 @@ function modesOf(scenario: Scenario, stalls: StallsSpec): FailureModeSpec[] {
   return [...unseen, { ...acted, recovery: "failover", incidents, repair: inTurn([left, stalls.rejoin]) }];
 }
 
-const once = madeOnce<DistilledStalls>();
+const stallsCache = new BoundedCache<DistilledStalls>();
 
 function distilled({ platform, spec, objectives }: Scenario, { lasts, kind, detection }: StallsSpec): DistilledStalls {
   if (spec.nodes < 2) return { riddenOut: { share: 1, outage: lasts } };
-  return once([platform?.name, platform?.settings, objectives.rtoAt, lasts, kind, detection], () => {
-    if (!platform) {
-      const declared = inSteps([{ name: "detection", law: detection!, ends: "both" }]);
-      return distilStalls(lasts, (seconds) => endingAfter(seconds, declared, inTime), "restored");
-    }
-    const protocol = platformNamed(platform.name);
-    return objectives.rtoAt === "server"
-      ? distilStalls(lasts, (seconds) => protocol.incident(platform.settings, kind, seconds), "restored")
-      : distilStalls(lasts, (seconds) => clientsIncident(protocol, platform.settings, kind, seconds), "reached");
-  });
+  return getOrCompute(
+    stallsCache,
+    JSON.stringify([platform?.name, platform?.settings, objectives.rtoAt, lasts, kind, detection]),
+    () => {
+      if (!platform) {
+        const declared = inSteps([{ name: "detection", law: detection!, ends: "both" }]);
+        return distilStalls(lasts, (seconds) => endingAfter(seconds, declared, inTime), "restored");
+      }
+      const protocol = platformNamed(platform.name);
+      return objectives.rtoAt === "server"
+        ? distilStalls(lasts, (seconds) => protocol.incident(platform.settings, kind, seconds), "restored")
+        : distilStalls(lasts, (seconds) => clientsIncident(protocol, platform.settings, kind, seconds), "reached");
+    },
+  );
 }

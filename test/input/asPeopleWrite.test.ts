@@ -1,10 +1,11 @@
 import { describe, expect, test } from "vitest";
 import { parseData, parseDataRate } from "../../src/input/units/data.js";
-import { parseDuration, YEAR } from "../../src/input/units/duration.js";
+import { parseDuration } from "../../src/input/units/duration.js";
 import { parseMoney, parseMoneyRate } from "../../src/input/units/money.js";
 import type { Parsed } from "../../src/input/units/quantity.js";
 import { parseRate } from "../../src/input/units/rate.js";
 import { parseShare } from "../../src/input/units/share.js";
+import { YEAR } from "../../src/input/units/time.js";
 import { parseWorkRate } from "../../src/input/units/work.js";
 
 const HOUR = 3600;

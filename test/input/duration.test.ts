@@ -1,7 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { formatDuration, parseDuration, YEAR } from "../../src/input/units/duration.js";
+import { formatDuration, parseDuration } from "../../src/input/units/duration.js";
 import { parseRate } from "../../src/input/units/rate.js";
+import { YEAR } from "../../src/input/units/time.js";
 
 const seconds = (text: string) => {
   const read = parseDuration(text);

@@ -4,9 +4,9 @@ import { simulate } from "../../src/index.js";
 import { formatProblem } from "../../src/input/diagnostics/problem.js";
 import { judgedOf } from "../../src/planner/explanation/judged.js";
 import { chooseAdvice } from "../../src/planner/plan.js";
-import type { Judged } from "../../src/planner/planResult.js";
 import { scenarioOf } from "../../src/planner/purchase/scenarioOf.js";
 import { scenarioText } from "../../src/report/plan/scenarioText.js";
+import type { Judged } from "../../src/results/plan.js";
 import type { Estimate, Result } from "../../src/results/result.js";
 import { catalogue } from "../scenario/catalogue.js";
 

@@ -1,6 +1,6 @@
 import { formatProblem } from "../../src/input/diagnostics/problem.js";
 import { plan } from "../../src/planner/plan.js";
-import type { PlanResult } from "../../src/planner/planResult.js";
+import type { PlanResult } from "../../src/results/plan.js";
 import type { Overrides } from "../../src/scenario/overrides.js";
 import { catalogue } from "../scenario/catalogue.js";
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import type { Flip, PlanResult } from "../../src/planner/planResult.js";
+import type { Flip, PlanResult } from "../../src/results/plan.js";
 import { advice, freshPlanOf, planOf } from "./ask.js";
 
 const idOf = ({ recommendation }: PlanResult) => recommendation?.candidate.id ?? null;

@@ -2,10 +2,10 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { check, solve } from "../../src/index.js";
 import { savedPlan } from "../../src/planner/changes/savedPlan.js";
-import type { PlanResult } from "../../src/planner/planResult.js";
 import { changesText } from "../../src/report/plan/changesText.js";
 import { scenarioText } from "../../src/report/plan/scenarioText.js";
 import { jsonText } from "../../src/results/json.js";
+import type { PlanResult } from "../../src/results/plan.js";
 import { hasim } from "../cli/hasim.js";
 import { planOf } from "./ask.js";
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { compare, rows, stack } from "../../src/index.js";
-import { YEAR } from "../../src/input/units/duration.js";
+import { YEAR } from "../../src/input/units/time.js";
 import { chartsOfResult } from "../../src/report/charts/chartsOf.js";
 import { briefCompare, compareText, comparisonReport } from "../../src/report/comparison.js";
 import { resultCsv } from "../../src/report/csv.js";

@@ -1,11 +1,7 @@
 import { Ajv2020 } from "ajv/dist/2020.js";
-import { describe, expect, expectTypeOf, it, test } from "vitest";
-import type { Filled } from "../../src/metrics/forms.js";
-import type { CapacityResult } from "../../src/planner/capacity/capacityResult.js";
+import { describe, expect, it, test } from "vitest";
 import { plan } from "../../src/planner/plan.js";
-import type { PlanResult, Relaxation } from "../../src/planner/planResult.js";
 import { ninesTable } from "../../src/report/nines.js";
-import type { capacitySchema } from "../../src/results/capacity.js";
 import { compareSchema } from "../../src/results/comparison.js";
 import { inJson, jsonSchema, jsonText } from "../../src/results/json.js";
 import { ninesSchema } from "../../src/results/nines.js";
@@ -20,17 +16,6 @@ import { sweep } from "../../src/study/compare/sweep.js";
 import { DEFAULT_ASK } from "../../src/study/method/ask.js";
 import { verifyScenario } from "../../src/study/verify/verifyScenario.js";
 import { architectures, catalogue, scenario } from "../scenario/catalogue.js";
-
-test("the schemas say what the types of the planner say, key by key", () => {
-  type Plan = Filled<typeof planSchema>;
-  type Obstacle = NonNullable<Plan["obstacle"]>;
-  expectTypeOf<Omit<Plan, "obstacle">>().toEqualTypeOf<Omit<PlanResult, "obstacle">>();
-  // A relaxation holds another, which the comparison of types cannot follow.
-  expectTypeOf<keyof Obstacle>().toEqualTypeOf<keyof NonNullable<PlanResult["obstacle"]>>();
-  type Flat = Omit<Relaxation, "after">;
-  expectTypeOf<Pick<Obstacle["relaxations"][number], keyof Flat>>().toEqualTypeOf<Flat>();
-  expectTypeOf<Filled<typeof capacitySchema>>().toEqualTypeOf<CapacityResult>();
-});
 
 const planned = (text: string) => plan({ text, fileName: "s.yaml", catalogue });
 const contender = (text: string) => {

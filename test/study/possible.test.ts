@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { loadCatalogue } from "../../src/api/catalogue.js";
 import { questionFrom } from "../../src/api/given.js";
-import { YEAR } from "../../src/solvers/simulation/observers/observation.js";
+import { YEAR } from "../../src/input/units/time.js";
 import { answer } from "../../src/study/answer.js";
 import { type Ask, DEFAULT_ASK } from "../../src/study/method/ask.js";
 import { hasim } from "../cli/hasim.js";

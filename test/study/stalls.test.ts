@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { YEAR } from "../../src/input/units/duration.js";
+import { YEAR } from "../../src/input/units/time.js";
 import { onPlatform } from "../../src/study/onPlatform.js";
 import { hasim } from "../cli/hasim.js";
 import { answered } from "../scenario/answered.js";

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { ARCHITECTURES } from "../../src/architectures/registry.js";
-import { YEAR } from "../../src/input/units/duration.js";
+import { YEAR } from "../../src/input/units/time.js";
 import { rewritten } from "../../src/scenario/rewritten.js";
 import { Axis } from "../../src/web/axis.js";
 import { withControl } from "../../src/web/engine/controls.js";

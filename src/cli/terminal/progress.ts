@@ -1,6 +1,6 @@
 import { writeSync } from "node:fs";
 import { duration } from "../../input/format/numbers.js";
-import { YEAR } from "../../solvers/simulation/observers/observation.js";
+import { YEAR } from "../../input/units/time.js";
 import type { Progress, SoFar } from "../../study/method/ask.js";
 import { Exit } from "./exit.js";
 

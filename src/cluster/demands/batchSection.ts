@@ -2,6 +2,7 @@ import { z } from "zod";
 import type { Finding } from "../../input/diagnostics/problem.js";
 import { block, duration } from "../../input/document/fields.js";
 import { formatDuration } from "../../input/units/duration.js";
+import { DAY } from "../../input/units/time.js";
 import { section } from "../section.js";
 
 /** Work that begins at set times and has to be done by others. Seconds. */
@@ -15,8 +16,6 @@ export interface BatchSpec {
   /** From its beginning to when it has to be done. */
   readonly deadline: number;
 }
-
-const DAY = 86_400;
 
 const schema = block({
   every: duration.optional().describe("From the beginning of one to that of the next; a day unless told."),

@@ -1,3 +1,4 @@
+import { HOUR, MONTH } from "../../input/units/time.js";
 import type { Plant } from "../plant.js";
 import type { LoadSpec } from "../spec.js";
 
@@ -22,9 +23,6 @@ interface Period {
   readonly demands: readonly number[];
   readonly times: readonly number[];
 }
-
-const HOUR = 3600;
-const MONTH = (8766 * HOUR) / 12;
 
 /** What products of shares may be off by. */
 const ROUNDING = 1e-9;

@@ -1,6 +1,4 @@
-const HOUR = 3600;
-const DAY = 24 * HOUR;
-const WEEK = 7 * DAY;
+import { DAY, HOUR, WEEK } from "../../input/units/time.js";
 
 /** The reward variable that is the share of services down, times the current price of downtime over its peak price. */
 export const PRICED_DOWN = "downAtPeakPrice";

@@ -1,3 +1,4 @@
+import { countAtMost } from "../../kernel/math/bisection.js";
 import { expm1, log, log1p } from "../../kernel/math/maths.js";
 import { withRecipe } from "../../kernel/tasks/recipes.js";
 import { type Beats, type FalseSuspicion, lawOfBeats, never } from "./beats.js";
@@ -40,7 +41,7 @@ export const beatsUntilSuspicion = withRecipe("beatsUntilSuspicion", ({ loss: p,
     variance: 1 / (rate * rate) - (2 * k + 1) / rate - p / (q * q),
     hazardAfter: (n) => (n <= last ? hazards[n]! : hazards[last]! + (n - last) * perBeat),
     firstPast: (hazard) => {
-      if (hazard < hazards[last]!) return firstAboveIndex(hazards, hazard);
+      if (hazard < hazards[last]!) return countAtMost(hazards, hazard);
       return last + 1 + Math.floor((hazard - hazards[last]!) / perBeat);
     },
   };
@@ -104,16 +105,4 @@ export function wholePower(p: number, k: number): number {
   let product = 1;
   for (let i = 0; i < k; i++) product *= p;
   return product;
-}
-
-/** The least index whose value is above `target`, in a non-decreasing list; its length when there is none. */
-function firstAboveIndex(values: ArrayLike<number>, target: number): number {
-  let low = 0;
-  let high = values.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (values[middle]! > target) high = middle;
-    else low = middle + 1;
-  }
-  return low;
 }

@@ -1,7 +1,7 @@
+import { DAY } from "../../input/units/time.js";
 import type { ClusterSpec, FailureModeSpec } from "../spec.js";
 import type { CalendarSpec } from "./calendar/calendarSection.js";
 
-const DAY = 86_400;
 const WEEK = 7;
 
 /**

@@ -1,7 +1,6 @@
+import { HOUR } from "../../input/units/time.js";
 import { DOWN } from "../../kernel/model.js";
 import { type Chain, levelVector, riseRates } from "../../solvers/markov/stateSpace/chain.js";
-
-const HOUR = 3600;
 
 /** One file: how its name ends, and its text. */
 export interface ExplicitFile {

@@ -1,5 +1,6 @@
 import type { MembershipPlan } from "../../cluster/membership/membershipPlan.js";
 import type { Plant } from "../../cluster/plant.js";
+import { HOUR } from "../../input/units/time.js";
 import { type Command, type CounterModel, counterModel, mostOf } from "./commands.js";
 import { type CountedFault, countedFaults } from "./faultCounters.js";
 import { obstacles } from "./obstacles.js";
@@ -178,7 +179,7 @@ export function prismProperties(title: string, horizon: number, notes: readonly 
     `// ${oneLine(title)}`,
     "// What hasim prints, as properties. Rates are per hour, so times are hours.",
     ...notes.map((note) => `// ${oneLine(note)}`),
-    `const double T = ${horizon / 3600}; // length of the mission`,
+    `const double T = ${horizon / HOUR}; // length of the mission`,
     "",
     '"unavailability": S=? [ "down" ];',
     '"degradedShare": S=? [ "degraded" ];',

@@ -1,9 +1,8 @@
 import { neededAtMost } from "../../cluster/demands/loadPeriods.js";
 import type { Plant } from "../../cluster/plant.js";
+import { HOUR } from "../../input/units/time.js";
 import type { Law } from "../../kernel/distributions/law.js";
 import type { CountedFault } from "./faultCounters.js";
-
-const HOUR = 3600;
 
 /** A rate of the model: its name, the law whose mean it has, and what happens at it. */
 export interface Rate {

@@ -1,5 +1,5 @@
 import { parseDuration } from "../../input/units/duration.js";
-import { DAY, HOUR } from "../../input/units/period.js";
+import { DAY, HOUR } from "../../input/units/time.js";
 
 const UNITS: readonly (readonly [RegExp, number])[] = [
   [/\b(ms|millis\w*)\b/, 0.001],

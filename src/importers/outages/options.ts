@@ -9,7 +9,7 @@ import {
 } from "../../input/dates/moment.js";
 import { type TimeZone, toUtc } from "../../input/dates/timeZone.js";
 import { type Problem, quote } from "../../input/diagnostics/problem.js";
-import { DAY } from "../../input/units/period.js";
+import { DAY } from "../../input/units/time.js";
 import { IMPACTS, type Impact } from "./history.js";
 import { normalizeLabel } from "./labels.js";
 import { parseThreshold } from "./severity.js";

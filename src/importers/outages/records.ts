@@ -1,4 +1,5 @@
 import type { Tree } from "../../input/source/tree.js";
+import { getOrCompute } from "../../kernel/remembered.js";
 import { normalizeLabel } from "./labels.js";
 import type { Table } from "./table.js";
 
@@ -41,8 +42,7 @@ function tableOf(
   const spellings = new Map<string, string>();
   const unify = (name: string): string => {
     const key = name.toLowerCase();
-    if (!spellings.has(key)) spellings.set(key, name);
-    return spellings.get(key)!;
+    return getOrCompute(spellings, key, () => name);
   };
   const fields = records.map(({ item, isPlanned }) => {
     const own = new Map(

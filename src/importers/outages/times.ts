@@ -2,8 +2,7 @@ import { type DateOrder, isUnixTime, type Moment, ordersOf, parseMoment, seconds
 import { type TimeZone, toUtc } from "../../input/dates/timeZone.js";
 import { type Problem, quote } from "../../input/diagnostics/problem.js";
 import { Unreadable } from "../../input/source/source.js";
-import { YEAR } from "../../input/units/duration.js";
-import { DAY } from "../../input/units/period.js";
+import { DAY, YEAR } from "../../input/units/time.js";
 import { findDecimalMark, isAmbiguousNumber, normalizeNumber } from "./decimalMark.js";
 import { endsOf, isBareNumber, lengthOf } from "./length.js";
 import { isTold, LAST_CHANGE } from "./names.js";

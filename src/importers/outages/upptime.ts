@@ -1,7 +1,7 @@
 import { anyMoment } from "../../input/dates/moment.js";
 import { Unreadable } from "../../input/source/source.js";
 import type { Tree } from "../../input/source/tree.js";
-import { DAY } from "../../input/units/period.js";
+import { DAY } from "../../input/units/time.js";
 import { around, type History, type Incident, serviceName } from "./history.js";
 import { normalizeLabel } from "./labels.js";
 

@@ -1,4 +1,5 @@
 import type { Tree } from "../../input/source/tree.js";
+import { getOrCompute, remembered } from "../../kernel/remembered.js";
 import { type Estate, type Resource, textsOf, within } from "./resources.js";
 
 const INDEX = /\[[^\]]*\]/g;
@@ -47,20 +48,18 @@ const indexes = new WeakMap<Estate, ResourceIndex>();
 
 function indexResources(estate: Estate): ResourceIndex {
   const { resources } = estate;
-  const index = indexes.get(estate) ?? {
+  return getOrCompute(indexes, estate, () => ({
     byId: indexBy(resources, ({ values }) => ID_KEYS.map((key) => values.get(key).text ?? "")),
     byAddress: indexBy(resources, ({ address }) => [address]),
     byBlock: indexBy(resources, ({ address }) => listPrefixes(address, /\[/g)),
     position: new Map(resources.map((resource, i) => [resource, i])),
-  };
-  indexes.set(estate, index);
-  return index;
+  }));
 }
 
 function indexBy(resources: readonly Resource[], listKeys: (resource: Resource) => string[]): Lookup {
   const lookup = new Map<string, Resource[]>();
   for (const resource of resources)
-    for (const key of listKeys(resource)) (lookup.get(key) ?? lookup.set(key, []).get(key)!).push(resource);
+    for (const key of listKeys(resource)) getOrCompute(lookup, key, () => []).push(resource);
   return lookup;
 }
 
@@ -95,17 +94,19 @@ function referredTo(estate: Estate, modules: readonly string[], expression: Tree
 }
 
 /** Asked for each of hundreds of machines, of as many attachments. */
-const pointers = new WeakMap<Estate, Map<string, (readonly [from: Resource, to: Resource])[]>>();
+const pointers = remembered(
+  (_: Estate) => new Map<string, (readonly [from: Resource, to: Resource])[]>(),
+  new WeakMap(),
+);
 
 /** Those of a type whose attribute points to this one. */
 export function pointingTo(estate: Estate, to: Resource, type: RegExp, attribute: string): Resource[] {
-  const known = pointers.get(estate) ?? pointers.set(estate, new Map()).get(estate)!;
+  const known = pointers(estate);
   const key = [type, attribute, to.type].join();
-  const pairs =
-    known.get(key) ??
+  const pairs = getOrCompute(known, key, () =>
     estate.resources
       .filter((one) => !one.isData && type.test(one.type))
-      .flatMap((from) => linked(estate, from, to.type, attribute).map((one) => [from, one] as const));
-  known.set(key, pairs);
+      .flatMap((from) => linked(estate, from, to.type, attribute).map((one) => [from, one] as const)),
+  );
   return pairs.filter(([, one]) => one === to).map(([from]) => from);
 }

@@ -1,4 +1,4 @@
-import { DAY } from "../units/period.js";
+import { DAY, HOUR } from "../units/time.js";
 
 // The Gregorian calendar in UTC. A moment is the seconds since 1970; a month is counted from January of the year 0.
 
@@ -34,7 +34,7 @@ export const monthText = (month: number): string => `${Math.floor(month / 12)}-$
 export function momentText(moment: number): string {
   const month = monthOf(moment);
   const rest = moment - startOfMonth(month);
-  const clock = [(rest % DAY) / 3600, (rest % 3600) / 60, rest % 60].map(twoDigits).join(":");
+  const clock = [(rest % DAY) / HOUR, (rest % HOUR) / 60, rest % 60].map(twoDigits).join(":");
   return `${monthText(month)}-${twoDigits(rest / DAY + 1)}T${clock}Z`;
 }
 

@@ -1,4 +1,4 @@
-import { DAY, HOUR } from "../units/period.js";
+import { DAY, HOUR } from "../units/time.js";
 import { startOfDay } from "./calendar.js";
 
 /** Of day, month and year, where all are numbers and the first is no year of four digits. */

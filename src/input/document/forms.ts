@@ -1,4 +1,5 @@
 import type { z } from "zod";
+import { getOrCompute } from "../../kernel/remembered.js";
 import { findParser, type QuantityParser } from "./fields.js";
 import { calledIn, type OtherNames, writingsOfKeys, writingsOfWords } from "./synonyms.js";
 
@@ -32,12 +33,7 @@ const known = new WeakMap<z.core.$ZodType, Forms>();
 
 /** Looked at once for each schema: a plan reads hundreds of documents. */
 export function formsOf(schema: z.core.$ZodType): Forms {
-  let forms = known.get(schema);
-  if (forms === undefined) {
-    forms = formsIn([...branchesOf(schema)]);
-    known.set(schema, forms);
-  }
-  return forms;
+  return getOrCompute(known, schema, () => formsIn([...branchesOf(schema)]));
 }
 
 interface Branch {

@@ -1,6 +1,7 @@
 import { complement, times } from "../../kernel/statistics/estimates.js";
 import type { Interval } from "../../kernel/statistics/interval.js";
-import { formatDuration, roughDuration, secondsIn, YEAR } from "../units/duration.js";
+import { formatDuration, roughDuration, secondsIn } from "../units/duration.js";
+import { YEAR } from "../units/time.js";
 import { type Digits, digitsOf, grouped } from "./digits.js";
 
 const UNKNOWN_TEXT = "not known";

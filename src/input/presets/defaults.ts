@@ -3,7 +3,8 @@ import { quote } from "../diagnostics/problem.js";
 import { describeLaw, describeLife } from "../distributions/law.js";
 import { type LawNotation, law, life } from "../distributions/lawNotation.js";
 import { crews, data, dataRate, duration, rate, share } from "../document/fields.js";
-import { formatDuration, YEAR } from "../units/duration.js";
+import { formatDuration } from "../units/duration.js";
+import { YEAR } from "../units/time.js";
 import type { Assumption } from "./assumption.js";
 import type { Catalogue, Preset } from "./presets.js";
 

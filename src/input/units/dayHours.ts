@@ -1,5 +1,5 @@
-import { DAY, HOUR } from "./period.js";
 import { reader, type Way } from "./quantity.js";
+import { DAY, HOUR } from "./time.js";
 
 /** Hours of a day, in seconds from midnight; where `to` is not after `from` they go past midnight. */
 export interface DayHours {

@@ -1,10 +1,8 @@
 import { leadingNumber } from "./digits.js";
-import { A_YEAR, asPeriod, DAY, flowIn, HOUR, LONGEST, MONTH, periods, TIMES } from "./period.js";
+import { asPeriod, flowIn, LONGEST, periods, TIMES } from "./period.js";
 import { type Kind, reader, type Way } from "./quantity.js";
+import { DAY, HOUR, MONTH, YEAR } from "./time.js";
 import { clockTimes, sumsOf, timeParts } from "./timeParts.js";
-
-/** A year is 8 766 hours (365.25 days), in seconds. */
-export const YEAR = A_YEAR;
 
 /** Seconds in one unit of time ("min" → 60); undefined for a word that is none. */
 export const secondsIn = (unit: string): number | undefined => TIMES.of(unit);

@@ -1,7 +1,8 @@
 import { hundredth, leadingNumber } from "./digits.js";
-import { A_YEAR, flowIn, periods } from "./period.js";
+import { flowIn, periods } from "./period.js";
 import { reader, type Way } from "./quantity.js";
 import { PERCENT } from "./share.js";
+import { YEAR } from "./time.js";
 
 /** Nothing grows tenfold a year for long; and what shrinks is not gone at once. */
 const [LEAST, MOST] = [-0.99, 10];
@@ -16,7 +17,7 @@ export const parseGrowth = reader<number>({
     const { of, per } = flowIn(text) ?? { of: text, per: "y" };
     const [, sign = "", amount = ""] = /^([+-]?)\s*(.*)$/.exec(of) ?? [];
     const read = leadingNumber(amount);
-    if (!read || periods(per)[0]?.value !== A_YEAR) return [];
+    if (!read || periods(per)[0]?.value !== YEAR) return [];
     return read.readings.flatMap((digits) => readingsOf(digits, sign, read.rest)).filter(isPossible);
   },
 });

@@ -1,9 +1,10 @@
 import { CURRENCY_NAMES, currencyNamed } from "./currency.js";
 import { bytesIn } from "./data.js";
 import { leadingNumber, unmistakable } from "./digits.js";
-import { DAY, flowIn, periods } from "./period.js";
+import { flowIn, periods } from "./period.js";
 import { type Kind, reader, type Way } from "./quantity.js";
 import { scaleOf } from "./scale.js";
+import { DAY } from "./time.js";
 
 export interface Money {
   readonly amount: number;

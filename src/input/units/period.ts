@@ -1,15 +1,9 @@
 import type { Way } from "./quantity.js";
+import { DAY, HOUR, MONTH, YEAR } from "./time.js";
 import { type UnitTable, unitTable } from "./unitTable.js";
 
-export const HOUR = 3600;
-export const DAY = 24 * HOUR;
-/** A year is 8 766 hours (365.25 days), in seconds. */
-export const A_YEAR = 8766 * HOUR;
-/** A month is a twelfth of a year, in seconds. */
-export const MONTH = A_YEAR / 12;
-
 /** Beyond any use, and still far from where squares and products of times are no numbers any more. Seconds. */
-export const LONGEST = 1e15 * A_YEAR;
+export const LONGEST = 1e15 * YEAR;
 
 /** Units of time, in seconds; who writes them in another language means nothing else by them. */
 export const TIMES: UnitTable = unitTable(
@@ -22,7 +16,7 @@ export const TIMES: UnitTable = unitTable(
     [HOUR, "h", "hr", "hour"],
     [DAY, "d", "day"],
     [7 * DAY, "w", "wk", "week"],
-    [A_YEAR, "y", "yr", "year"],
+    [YEAR, "y", "yr", "year"],
   ],
   [
     [1e-3, "milli", "millisekunde", "millisekunden"],
@@ -31,7 +25,7 @@ export const TIMES: UnitTable = unitTable(
     [HOUR, "std", "stunde", "stunden", "heure", "hora", "ora", "ore", "uur", "uren"],
     [DAY, "tag", "tage", "tagen", "jour", "día", "dia", "giorno", "giorni", "dag", "dagen"],
     [7 * DAY, "woche", "wochen", "semaine", "semana", "settimana", "settimane"],
-    [A_YEAR, "annum", "jahr", "jahre", "jahren", "an", "année", "año", "ano", "anno", "anni", "jaar"],
+    [YEAR, "annum", "jahr", "jahre", "jahren", "an", "année", "año", "ano", "anno", "anni", "jaar"],
   ],
 );
 
@@ -88,7 +82,7 @@ export function flowIn(text: string): Flow | undefined {
 /** The seconds that a period can mean. Where months are usual, as for money, "m" is a minute or a month; elsewhere only "M" is. */
 export function periods(word: string, months = false): readonly Way<number>[] {
   if (word === "M" || (word === "m" && months)) return [way(60, "min"), way(MONTH, "month")];
-  if (word === "a") return [way(A_YEAR, "y")];
+  if (word === "a") return [way(YEAR, "y")];
   const seconds = lookUpCalendarUnit(word) ?? TIMES.of(word);
   if (seconds === MONTH) return [way(MONTH, "month")];
   return seconds === undefined ? [] : [way(seconds, word)];

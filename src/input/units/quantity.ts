@@ -1,3 +1,4 @@
+import { BoundedCache, remembered } from "../../kernel/remembered.js";
 import { editDistance } from "../diagnostics/nearest.js";
 import { quote } from "../diagnostics/problem.js";
 import { LONGEST_QUANTITY, plain } from "./digits.js";
@@ -48,16 +49,8 @@ const REMEMBERED = 10_000;
  * and it means what the text says.
  */
 export function reader<T>(kind: Kind<T>): (text: string) => Parsed<T> {
-  const known = new Map<string, Parsed<T>>();
-  return (text) => {
-    const before = known.get(text);
-    if (before !== undefined) return before;
-    if (text.length > LONGEST_QUANTITY) return refusal(kind, text);
-    const read = readOnce(kind, text);
-    if (known.size >= REMEMBERED) known.clear();
-    known.set(text, read);
-    return read;
-  };
+  const read = remembered((text: string) => readOnce(kind, text), new BoundedCache(REMEMBERED));
+  return (text) => (text.length > LONGEST_QUANTITY ? refusal(kind, text) : read(text));
 }
 
 function readOnce<T>(kind: Kind<T>, text: string): Parsed<T> {

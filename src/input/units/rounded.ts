@@ -1,6 +1,4 @@
-const MINUTE = 60;
-const HOUR = 3600;
-const DAY = 24 * HOUR;
+import { DAY, HOUR, MINUTE } from "./time.js";
 
 /** Up to the next time of three digits, in the unit a person would use: what is printed is then what was judged. Seconds. */
 export const roundedUp = (seconds: number): number => rounded(seconds, Math.ceil);

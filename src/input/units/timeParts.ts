@@ -1,7 +1,8 @@
 import { type Digits, type LeadingNumber, leadingNumber } from "./digits.js";
-import { DAY, HOUR, lookUpCalendarUnit, TIMES } from "./period.js";
+import { lookUpCalendarUnit, TIMES } from "./period.js";
 import type { Way } from "./quantity.js";
 import { scaleOf } from "./scale.js";
+import { DAY, HOUR } from "./time.js";
 
 /** One part of a duration, `30min`, in each way that its digits can be read. */
 export interface TimePart {

@@ -1,12 +1,11 @@
 import { quote } from "../diagnostics/problem.js";
-import { formatDuration, parseDuration, YEAR } from "./duration.js";
+import { formatDuration, parseDuration } from "./duration.js";
 import type { Parsed } from "./quantity.js";
-
-const DAY = 86_400;
+import { DAY, HOUR, YEAR } from "./time.js";
 
 /** Calendar periods in seconds. Months and quarters have their average length. */
 const PERIODS: ReadonlyMap<string, number> = new Map([
-  ["hour", 3600],
+  ["hour", HOUR],
   ["day", DAY],
   ["week", 7 * DAY],
   ["month", YEAR / 12],

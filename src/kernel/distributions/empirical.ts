@@ -1,3 +1,4 @@
+import { countAtMost } from "../math/bisection.js";
 import { exp, log } from "../math/maths.js";
 import type { Stream } from "../random/stream.js";
 import { withRecipe } from "../tasks/recipes.js";
@@ -41,27 +42,15 @@ export const empirical = withRecipe("empirical", ({ values, isMeasured = false }
     mean,
     variance: sorted.reduce((sum, value) => sum + (value - mean) * (value - mean), 0) / count,
     sample: (stream) => pick(0, stream),
-    cumulativeHazard: (age) => -log((count - notAbove(sorted, age)) / count) + 0,
+    cumulativeHazard: (age) => -log((count - countAtMost(sorted, age)) / count) + 0,
     inverseHazard: (hazard) => {
       const outlasting = Math.max(1, Math.ceil(count * exp(-hazard) * (1 - SLACK)));
       return sorted[count - outlasting];
     },
     residual: (age, stream) => {
       if (age <= 0) return pick(0, stream);
-      const first = notAbove(sorted, age);
+      const first = countAtMost(sorted, age);
       return first < count ? pick(first, stream) - age : 0;
     },
   };
 });
-
-/** How many of the ascending values are ≤ age, by bisection. */
-function notAbove(sorted: readonly number[], age: number): number {
-  let low = 0;
-  let high = sorted.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (sorted[middle] <= age) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}

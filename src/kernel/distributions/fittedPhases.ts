@@ -1,3 +1,4 @@
+import { bisect, geometricMean } from "../math/bisection.js";
 import { secondOrder } from "../math/transform.js";
 import type { Law } from "./law.js";
 import { momentMatched, type Phases } from "./phases.js";
@@ -42,13 +43,9 @@ const HALVINGS = 60;
 function asWide(law: Law, rate: number, most: number): Phases {
   const { mean } = law;
   const wanted = secondOrder(law, rate);
-  let [narrow, wide] = [1 / most, WIDEST];
-  for (let i = 0; i < HALVINGS; i++) {
-    const middle = Math.sqrt(narrow * wide);
-    if (secondOrderOf(momentMatched(mean, middle * mean * mean, most), rate) < wanted) narrow = middle;
-    else wide = middle;
-  }
-  return momentMatched(mean, narrow * mean * mean, most);
+  const fit = (variation: number) => momentMatched(mean, variation * mean * mean, most);
+  const isTooWide = (variation: number) => !(secondOrderOf(fit(variation), rate) < wanted);
+  return fit(bisect([1 / most, WIDEST], isTooWide, { midpoint: geometricMean, maxSteps: HALVINGS }).low);
 }
 
 /** `secondOrder` of phases. With a time τ and what follows it, (1 + sτ)ψ = ψ' + τ·(mean of both). */

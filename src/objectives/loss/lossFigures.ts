@@ -1,4 +1,5 @@
 import type { LossCause } from "../../cluster/disruption/dataLoss.js";
+import { bisect } from "../../kernel/math/bisection.js";
 import { exactly, together } from "../../kernel/statistics/estimates.js";
 import type { Interval } from "../../kernel/statistics/interval.js";
 import type { LossByCause, LossQuantiles, RpoResult } from "../results.js";
@@ -48,13 +49,8 @@ function mixed(losses: readonly Loss[], rate: (loss: Loss) => number): Lost {
     longest: Math.max(...losses.map(({ age }) => age.longest)),
     within(q) {
       if (over((age) => age.beyond(finite)) > 1 - q) return Number.POSITIVE_INFINITY;
-      let [low, high] = [0, finite];
-      for (let halving = 0; halving < HALVINGS; halving++) {
-        const middle = (low + high) / 2;
-        if (over((age) => age.beyond(middle)) > 1 - q) low = middle;
-        else high = middle;
-      }
-      return high;
+      const isTooShort = (seconds: number) => over((age) => age.beyond(seconds)) > 1 - q;
+      return bisect([0, finite], (seconds) => !isTooShort(seconds), { maxSteps: HALVINGS }).high;
     },
   };
 }

@@ -5,7 +5,8 @@ import { cleanOf, leftOf, oldest, type Recoverable } from "../../cluster/repair/
 import { ageOfAbsent } from "../../cluster/replication/copyAge.js";
 import { DISRUPTION_OF, holdsData, isWithin } from "../../cluster/site/sitesSpec.js";
 import type { ClusterSpec } from "../../cluster/spec.js";
-import { formatDuration, YEAR } from "../../input/units/duration.js";
+import { formatDuration } from "../../input/units/duration.js";
+import { YEAR } from "../../input/units/time.js";
 import type { Law } from "../../kernel/distributions/law.js";
 import { remembered } from "../../kernel/remembered.js";
 import { exactly, together } from "../../kernel/statistics/estimates.js";

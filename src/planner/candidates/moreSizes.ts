@@ -1,5 +1,5 @@
 import { architectureNamed } from "../../architectures/registry.js";
-import { YEAR } from "../../input/units/duration.js";
+import { YEAR } from "../../input/units/time.js";
 import { priceNode } from "../../study/cost.js";
 import { findCluster } from "../environment/cluster.js";
 import { boundTotalCost, priceWithoutFailures } from "../environment/variants.js";

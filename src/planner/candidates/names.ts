@@ -1,5 +1,5 @@
+import type { CandidateName } from "../../results/plan.js";
 import { formatPractices } from "../environment/practices.js";
-import type { CandidateName } from "../planResult.js";
 
 /** A candidate in words: "5 × active-passive with 2 nodes each, contract four-hour". */
 export function nameOf(candidate: CandidateName): string {

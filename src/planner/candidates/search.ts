@@ -1,3 +1,4 @@
+import { bisect, geometricMean } from "../../kernel/math/bisection.js";
 import { findCluster } from "../environment/cluster.js";
 import { boundTotalCost, choosePractices, listVariants } from "../environment/variants.js";
 import { type Judgement, judge, misfits, type Price, priceOf, type Terms } from "../evaluation/judge.js";
@@ -120,14 +121,8 @@ export function shortest(
 ): { readonly below: number | null; readonly at: number } | null {
   if (!holds(to)) return null;
   if (holds(from)) return { below: null, at: from };
-  let below = from;
-  let at = to;
-  while (at / below > NARROW) {
-    const middle = Math.sqrt(below * at);
-    if (holds(middle)) at = middle;
-    else below = middle;
-  }
-  return { below, at };
+  const { low, high } = bisect([from, to], holds, { midpoint: geometricMean, isNarrow: (a, b) => b / a <= NARROW });
+  return { below: low, at: high };
 }
 
 /** The terms with another recovery time; seconds. */

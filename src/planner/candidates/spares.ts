@@ -3,7 +3,7 @@ import { FIVE_NINES } from "../../cluster/node/commonCauseSection.js";
 import { shareWorked } from "../../cluster/repair/repairsAtATime.js";
 import type { ClusterSpec, FailureModeSpec } from "../../cluster/spec.js";
 import { doesOneJob } from "../../cluster/traits.js";
-import { YEAR } from "../../input/units/duration.js";
+import { YEAR } from "../../input/units/time.js";
 import { timesIn } from "../../objectives/byClass.js";
 import { shareAsked } from "../../objectives/verdict.js";
 import type { Scenario } from "../../scenario/scenario.js";

@@ -2,13 +2,13 @@ import { architectureNamed, designsThat } from "../../architectures/registry.js"
 import type { Problem } from "../../input/diagnostics/problem.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { atMost } from "../../objectives/verdict.js";
+import type { CapacityResult, CapacityStep } from "../../results/capacity.js";
 import type { Progress } from "../../study/method/ask.js";
 import { estimateSpares } from "../candidates/spares.js";
 import { stated } from "../evaluation/judge.js";
 import { termsOf } from "../plan.js";
 import { type Asked, checkSize, type Question, readQuestion } from "../question.js";
 import { label } from "../sensitivity/relax.js";
-import type { CapacityResult, CapacityStep } from "./capacityResult.js";
 import { nodesForZoneLoss } from "./kOfN.js";
 import { MOST_STEPS, needsOver } from "./needsOver.js";
 import { aloneDown, architectureOf, type Sizes, sizesOf } from "./sizes.js";

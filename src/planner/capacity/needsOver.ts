@@ -1,4 +1,5 @@
 import type { LoadSpec } from "../../cluster/spec.js";
+import { DAY } from "../../input/units/time.js";
 import { busiest, type DemandCurve, demandAfter, reachedAfter } from "../../scenario/prices/demand.js";
 
 /** From when on so many nodes must serve. */
@@ -10,7 +11,6 @@ export interface NeedFrom {
   readonly need: number;
 }
 
-const DAY = 24 * 3600;
 /** What is asked is a whole number of nodes more often than rounding would have it. */
 const ROUNDING = 1e-9;
 

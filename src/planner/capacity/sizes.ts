@@ -1,8 +1,10 @@
 import { architectureNamed, designsThat, UNNAMED } from "../../architectures/registry.js";
 import { doesOneJob, spansSites } from "../../cluster/traits.js";
 import type { Problem } from "../../input/diagnostics/problem.js";
+import { getOrCompute } from "../../kernel/remembered.js";
 import { type Begun, pool, task } from "../../kernel/tasks/task.js";
 import { exactFigures } from "../../metrics/exact.js";
+import type { Spread } from "../../results/capacity.js";
 import type { Estimate, Result } from "../../results/result.js";
 import { answer, assumptionsOf, designOf, type Question } from "../../study/answer.js";
 import { infrastructureLines } from "../../study/cost.js";
@@ -10,7 +12,6 @@ import { DEFAULT_ASK, type Progress } from "../../study/method/ask.js";
 import { usualServices } from "../candidates/usualServices.js";
 import type { Document } from "../document.js";
 import { type Asked, scenarioWith } from "../question.js";
-import type { Spread } from "./capacityResult.js";
 import { shareUnserved, tooFewUp } from "./kOfN.js";
 
 /** What nobody has to name: nodes that all serve, of which some may be lost. */
@@ -93,8 +94,7 @@ export function sizesOf(
     unavailability(need, spares) {
       const size = begin(need, possible(sized(need, spares)));
       progress(seen.size, null);
-      if (!seen.has(size)) seen.set(size, begun.get(size)!.result());
-      return seen.get(size)!;
+      return getOrCompute(seen, size, () => begun.get(size)!.result());
     },
     foresee(need, spares) {
       const found = pool.room() > 0 && sized(need, spares);

@@ -3,9 +3,9 @@ import type { Assumption } from "../../input/presets/assumption.js";
 import { defaultsFrom } from "../../input/presets/defaults.js";
 import { atBothEnds } from "../../input/presets/presetEnds.js";
 import type { Catalogue } from "../../input/presets/presets.js";
-import { YEAR } from "../../input/units/duration.js";
+import { YEAR } from "../../input/units/time.js";
+import type { Range, ZoneLoss } from "../../results/capacity.js";
 import type { Asked } from "../question.js";
-import type { Range, ZoneLoss } from "./capacityResult.js";
 import { nodesForZoneLoss } from "./kOfN.js";
 import type { Sizes } from "./sizes.js";
 

@@ -1,7 +1,7 @@
 import { FORMATS, formatInForce, upgraded } from "../../results/formats.js";
 import { jsonText } from "../../results/json.js";
+import type { PlanResult } from "../../results/plan.js";
 import { planSchema } from "../../results/plan.js";
-import type { PlanResult } from "../planResult.js";
 
 /** A plan as it is kept in a file: as `--json` prints it, and what it is. */
 export const planToSave = (plan: PlanResult): string => jsonText({ ...plan, format: formatInForce("plan") });

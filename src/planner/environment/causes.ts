@@ -1,4 +1,4 @@
-import { YEAR } from "../../input/units/duration.js";
+import { YEAR } from "../../input/units/time.js";
 import type { EnvironmentSummary } from "../../results/planEnvironment.js";
 import type { Outage } from "./outageCosts.js";
 

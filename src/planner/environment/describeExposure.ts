@@ -1,5 +1,6 @@
 import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
-import { YEAR } from "../../input/units/duration.js";
+import { YEAR } from "../../input/units/time.js";
+import { getOrCompute } from "../../kernel/remembered.js";
 import { calibrateOutage } from "../../scenario/environment/calibration.js";
 import { checkChanges, type EnvironmentName, environmentFields } from "../../scenario/environment/environmentSchema.js";
 import { buildTypicalOutage, TYPICAL_KINDS } from "../../scenario/environment/outages.js";
@@ -25,8 +26,7 @@ export function describeExposure(asked: Asked, changes: Document, cluster: Scena
   const name = nameEnvironment(asked, cluster.prices.name);
   const share = (about: unknown[], find: () => Exposure): Exposure => {
     const key = JSON.stringify([name, ...about]);
-    if (!environment.exposures.has(key)) environment.exposures.set(key, find());
-    return environment.exposures.get(key)!;
+    return getOrCompute(environment.exposures, key, find);
   };
   const domains = cluster.spec.sites?.map(({ kind, within, first, end }) => [kind, within, end > first]);
   // Which outages remain depends on the storage and on where the nodes are. How long they last does not.

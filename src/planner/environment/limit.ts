@@ -1,4 +1,5 @@
-import { formatDuration, YEAR } from "../../input/units/duration.js";
+import { formatDuration } from "../../input/units/duration.js";
+import { YEAR } from "../../input/units/time.js";
 import type { Market } from "../candidates/search.js";
 import type { Terms } from "../evaluation/judge.js";
 import { listCauses } from "./causes.js";

@@ -1,7 +1,8 @@
 import { ARCHITECTURES, architectureNamed } from "../../architectures/registry.js";
 import { sitesWithNodes } from "../../cluster/site/sitesSpec.js";
 import { sum } from "../../input/format/numbers.js";
-import { formatDuration, YEAR } from "../../input/units/duration.js";
+import { formatDuration } from "../../input/units/duration.js";
+import { YEAR } from "../../input/units/time.js";
 import type { Measure, Measures } from "../../results/planEnvironment.js";
 import { type Candidate, contractsFor, purchasesOf } from "../candidates/candidates.js";
 import type { Market } from "../candidates/search.js";

@@ -1,5 +1,5 @@
 import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
-import { YEAR } from "../../input/units/duration.js";
+import { YEAR } from "../../input/units/time.js";
 import { inTurn } from "../../kernel/distributions/composite/sum.js";
 import { exponential } from "../../kernel/distributions/exponential.js";
 import type { Law } from "../../kernel/distributions/law.js";

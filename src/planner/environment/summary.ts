@@ -1,5 +1,6 @@
 import type { Assumption } from "../../input/presets/assumption.js";
-import { formatDuration, YEAR } from "../../input/units/duration.js";
+import { formatDuration } from "../../input/units/duration.js";
+import { YEAR } from "../../input/units/time.js";
 import type { EnvironmentSummary } from "../../results/planEnvironment.js";
 import type { EnvironmentName } from "../../scenario/environment/environmentSchema.js";
 import type { Candidate } from "../candidates/candidates.js";

@@ -1,4 +1,4 @@
-import { YEAR } from "../../input/units/duration.js";
+import { YEAR } from "../../input/units/time.js";
 import { remembered } from "../../kernel/remembered.js";
 import { budget } from "../../objectives/budget.js";
 import type { Candidate } from "../candidates/candidates.js";

@@ -1,6 +1,6 @@
 import { designNamed } from "../../architectures/registry.js";
 import { NO_COMMON_CAUSE } from "../../cluster/node/commonCauseSection.js";
-import { YEAR } from "../../input/units/duration.js";
+import { YEAR } from "../../input/units/time.js";
 import { masterKey, Streams } from "../../kernel/random/streams.js";
 import { exactly, inAll, plus } from "../../kernel/statistics/estimates.js";
 import type { Estimate } from "../../results/result.js";

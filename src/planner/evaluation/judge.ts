@@ -1,4 +1,5 @@
 import { leftOf } from "../../cluster/repair/backupSection.js";
+import { YEAR } from "../../input/units/time.js";
 import { exactly, inAll, plus, times } from "../../kernel/statistics/estimates.js";
 import type { Interval } from "../../kernel/statistics/interval.js";
 import type { Objectives } from "../../objectives/asked.js";
@@ -6,7 +7,6 @@ import { ageWhenAlone, promoted, withoutCopy } from "../../objectives/loss/losse
 import { lossPerIncident } from "../../objectives/loss/lossFigures.js";
 import type { Judged, Miss } from "../../objectives/objective.js";
 import { type AskedElsewhere, OBJECTIVE_NAMES, type ObjectiveName, objectiveNamed } from "../../objectives/registry.js";
-import { YEAR } from "../../solvers/simulation/observers/observation.js";
 import type { Candidate } from "../candidates/candidates.js";
 import { type Effort, knownOf } from "./known.js";
 import { cautious, type Gauge, type Measured } from "./measure.js";

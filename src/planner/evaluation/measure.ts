@@ -1,4 +1,5 @@
-import { remembered } from "../../kernel/remembered.js";
+import { YEAR } from "../../input/units/time.js";
+import { getOrCompute, remembered } from "../../kernel/remembered.js";
 import { complement, times } from "../../kernel/statistics/estimates.js";
 import { dearer, credits as paidBack } from "../../metrics/charges.js";
 import { approximates } from "../../metrics/exact.js";
@@ -9,7 +10,6 @@ import type { OneTime } from "../../objectives/byClass.js";
 import type { Compliance } from "../../objectives/verdict.js";
 import type { Estimate } from "../../results/result.js";
 import { firstPrice } from "../../scenario/prices/growingCost.js";
-import { YEAR } from "../../solvers/simulation/observers/observation.js";
 import { estimatePaidShare, outageCosts } from "../../study/outageCost.js";
 import { warningsOf } from "../../study/warnings.js";
 import type { Candidate } from "../candidates/candidates.js";
@@ -67,8 +67,7 @@ export function newGauge(level = LEVEL): Gauge {
     const set = candidate.exposure?.adopted;
     if (!set) return cluster;
     const known = inEnvironment(cluster);
-    if (!known.has(set)) known.set(set, addEnvironment(cluster, candidate, set));
-    return known.get(set)!;
+    return getOrCompute(known, set, () => addEnvironment(cluster, candidate, set));
   }
 
   const modeled = new Map<string, Years>();
@@ -77,8 +76,7 @@ export function newGauge(level = LEVEL): Gauge {
   function simulateWork(candidate: Candidate): Years {
     const { id, exposure } = candidate;
     if (!exposure) return yearsOf(candidate);
-    if (!modeled.has(id)) modeled.set(id, new Years(modelEnvironment(candidate, exposure.adopted), level));
-    return modeled.get(id)!;
+    return getOrCompute(modeled, id, () => new Years(modelEnvironment(candidate, exposure.adopted), level));
   }
 
   function measureCluster(candidate: Candidate, next?: () => readonly Candidate[]): Measured {

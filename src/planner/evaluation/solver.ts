@@ -3,7 +3,7 @@ import { COUNTED } from "../../cluster/disruption/dataLoss.js";
 import { classNumber, DISRUPTION_CLASSES } from "../../cluster/disruption/disruptionClass.js";
 import { isClusterModel } from "../../cluster/model.js";
 import { usesCalendar } from "../../cluster/repair/calendar/calendar.js";
-import { remembered } from "../../kernel/remembered.js";
+import { getOrCompute, remembered } from "../../kernel/remembered.js";
 import { type Begun, pool, task } from "../../kernel/tasks/task.js";
 import { exactFigures } from "../../metrics/exact.js";
 import type { Figures } from "../../metrics/figures.js";
@@ -167,14 +167,12 @@ export class Solver {
   }
 
   private subjectOf({ id, scenario, design }: Candidate): Subject {
-    if (!this.subjects.has(id)) this.subjects.set(id, { scenario, design, level: this.level });
-    return this.subjects.get(id)!;
+    return getOrCompute(this.subjects, id, () => ({ scenario, design, level: this.level }));
   }
 
   private solve(candidate: Candidate): Begun<Tabled | null> {
     const { id } = candidate;
-    if (!this.solving.has(id)) this.solving.set(id, pool.begin(solutionOf(this.subjectOf(candidate))));
-    return this.solving.get(id)!;
+    return getOrCompute(this.solving, id, () => pool.begin(solutionOf(this.subjectOf(candidate))));
   }
 
   private simulate(candidate: Candidate) {

@@ -3,9 +3,9 @@ import { isClusterModel } from "../../cluster/model.js";
 import type { QuorumSpec } from "../../cluster/quorum/quorumSpec.js";
 import type { ClusterSpec, LoadSpec } from "../../cluster/spec.js";
 import { latencyP99 } from "../../objectives/latencyP99.js";
+import type { UnderLoad } from "../../results/plan.js";
 import type { Scenario } from "../../scenario/scenario.js";
 import { steadyP99 } from "../../study/work/pools.js";
-import type { UnderLoad } from "../planResult.js";
 import type { Asked } from "../question.js";
 
 /**

@@ -1,4 +1,5 @@
 import { classNumber, DISRUPTION_CLASSES } from "../../cluster/disruption/disruptionClass.js";
+import { YEAR } from "../../input/units/time.js";
 import { type DurationBin, Durations } from "../../kernel/statistics/durations/durations.js";
 import { clopperPearson } from "../../kernel/statistics/shares/clopperPearson.js";
 import { estimateCompliance } from "../../metrics/compliance.js";
@@ -6,7 +7,6 @@ import { estimateOnTime, type Sample, type Struck, struckBy } from "../../metric
 import type { OneTime } from "../../objectives/byClass.js";
 import { UNKNOWN_SHARE } from "../../objectives/verdict.js";
 import type { Estimate } from "../../results/result.js";
-import { YEAR } from "../../solvers/simulation/observers/observation.js";
 import { accountedFor, type Question } from "../../study/answer.js";
 import { Replications } from "../../study/method/replications.js";
 import { longestRepair } from "../../study/method/warmup.js";

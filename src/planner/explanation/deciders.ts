@@ -1,15 +1,15 @@
 import { duration, sum } from "../../input/format/numbers.js";
 import { phrase } from "../../input/format/said.js";
 import { formatDuration } from "../../input/units/duration.js";
+import { YEAR } from "../../input/units/time.js";
 import { times } from "../../kernel/statistics/estimates.js";
-import { YEAR } from "../../solvers/simulation/observers/observation.js";
+import type { Decider } from "../../results/plan.js";
 import type { Candidate } from "../candidates/candidates.js";
 import { nameBeside, nameOf } from "../candidates/names.js";
 import { cheapest, type Market, priced, withBestPractices } from "../candidates/search.js";
 import { withPractices } from "../environment/variants.js";
 import { type Judgement, judge, stated, type Terms, without } from "../evaluation/judge.js";
 import { cautious, secondsDown } from "../evaluation/measure.js";
-import type { Decider } from "../planResult.js";
 import { label } from "../sensitivity/relax.js";
 import { tied } from "./judged.js";
 

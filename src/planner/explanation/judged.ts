@@ -1,12 +1,12 @@
 import { duration, sum } from "../../input/format/numbers.js";
+import { YEAR } from "../../input/units/time.js";
 import { plus, times } from "../../kernel/statistics/estimates.js";
-import { YEAR } from "../../solvers/simulation/observers/observation.js";
+import type { CandidateName, Judged } from "../../results/plan.js";
 import type { Candidate } from "../candidates/candidates.js";
 import { type Market, priced } from "../candidates/search.js";
 import { priceEnvironment } from "../environment/variants.js";
 import { type Judgement, priceOf, type Terms } from "../evaluation/judge.js";
 import { addSimulatedInterval, cautious } from "../evaluation/measure.js";
-import type { CandidateName, Judged } from "../planResult.js";
 
 const TIE = "a tie: what it costs in total cannot be told from the advice";
 

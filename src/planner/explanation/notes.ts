@@ -1,10 +1,10 @@
 import { count } from "../../input/format/numbers.js";
 import { exactly } from "../../kernel/statistics/estimates.js";
+import type { Search } from "../../results/plan.js";
 import { requiresSafeguard } from "../../scenario/prices/safeguardsSchema.js";
 import type { Candidate } from "../candidates/candidates.js";
 import { kindsAsked } from "../candidates/variants/places.js";
 import type { Judgement } from "../evaluation/judge.js";
-import type { Search } from "../planResult.js";
 import type { Asked } from "../question.js";
 
 /** Where the chain of the advice is too large. */

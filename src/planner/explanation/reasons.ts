@@ -1,15 +1,15 @@
 import { duration, money, sum } from "../../input/format/numbers.js";
 import { formatDuration } from "../../input/units/duration.js";
+import { YEAR } from "../../input/units/time.js";
 import { exactly, times } from "../../kernel/statistics/estimates.js";
+import type { Decider } from "../../results/plan.js";
 import type { Estimate } from "../../results/result.js";
-import { YEAR } from "../../solvers/simulation/observers/observation.js";
 import { estimateLostWork } from "../../study/outageCost.js";
 import { nameOf } from "../candidates/names.js";
 import { type Market, priced } from "../candidates/search.js";
 import { heldTo, type Judgement, priceOf, type Terms } from "../evaluation/judge.js";
 import { addSimulatedInterval, cautious, secondsDown } from "../evaluation/measure.js";
 import { savedEvery } from "../evaluation/savedEvery.js";
-import type { Decider } from "../planResult.js";
 
 /** Why this one, in sentences with numbers. */
 export function reasonsFor(

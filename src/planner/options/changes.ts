@@ -1,5 +1,5 @@
+import type { CandidateName } from "../../results/plan.js";
 import { formatPractices } from "../environment/practices.js";
-import type { CandidateName } from "../planResult.js";
 
 type Purchase = Omit<CandidateName, "id">;
 

@@ -1,12 +1,12 @@
 import { FIVE_NINES, NO_COMMON_CAUSE } from "../../cluster/node/commonCauseSection.js";
 import { nines } from "../../kernel/statistics/estimates.js";
+import type { Judged, Obstacle, Option, OptionKind } from "../../results/plan.js";
 import type { Candidate } from "../candidates/candidates.js";
 import { byTotal, LONGEST, type Market, withEveryVariant, withRto } from "../candidates/search.js";
 import type { Today } from "../candidates/today.js";
 import { withPractices } from "../environment/variants.js";
 import { heldTo, judge, only, type Terms } from "../evaluation/judge.js";
 import type { Gauge } from "../evaluation/measure.js";
-import type { Judged, Obstacle, Option, OptionKind } from "../planResult.js";
 import { formatAdditions } from "../safeguards/explainSafeguards.js";
 import { changesFrom } from "./changes.js";
 

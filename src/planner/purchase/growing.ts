@@ -1,4 +1,5 @@
-import { YEAR } from "../../solvers/simulation/observers/observation.js";
+import { YEAR } from "../../input/units/time.js";
+import type { Growing } from "../../results/plan.js";
 import { type Candidate, resized } from "../candidates/candidates.js";
 import { needsOver } from "../capacity/needsOver.js";
 import { sparesFor } from "../capacity/sparesFor.js";
@@ -6,7 +7,6 @@ import { findCluster } from "../environment/cluster.js";
 import { withPractices } from "../environment/variants.js";
 import { judge, priceOf, type Terms } from "../evaluation/judge.js";
 import { cautious, newGauge } from "../evaluation/measure.js";
-import type { Growing } from "../planResult.js";
 import type { Asked } from "../question.js";
 
 /**

@@ -1,8 +1,8 @@
-import { YEAR } from "../../solvers/simulation/observers/observation.js";
+import { YEAR } from "../../input/units/time.js";
+import type { Purchase } from "../../results/plan.js";
 import { itemsOf } from "../../study/cost.js";
 import type { Candidate } from "../candidates/candidates.js";
 import { labelPractice } from "../environment/practices.js";
-import type { Purchase } from "../planResult.js";
 
 /** What a candidate takes, in all its copies, whether anything fails or not. */
 export function purchasesFor({ scenario, design, copies, exposure }: Candidate): Purchase[] {

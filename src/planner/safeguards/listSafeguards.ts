@@ -4,6 +4,7 @@ import type { StorageSpec } from "../../cluster/storage/storageSection.js";
 import { doesOneJob } from "../../cluster/traits.js";
 import { said } from "../../input/format/said.js";
 import { formatDuration } from "../../input/units/duration.js";
+import { DAY } from "../../input/units/time.js";
 import { platformNamed } from "../../platforms/registry.js";
 import type { Safeguards } from "../../results/safeguards.js";
 import { SAFEGUARDS, type Safeguard } from "../../scenario/prices/safeguardsSchema.js";
@@ -76,8 +77,6 @@ function describeStorage({ spec, platform, architecture }: Scenario, { recoveryP
   const hasOwnCopies = design.majorityDecides || (platform && platformNamed(platform.name).writtenEverywhere);
   return hasOwnCopies && nodes > 1 ? ["a replica on each node"] : null;
 }
-
-const DAY = 24 * 3600;
 
 function describeBackup(scenario: Scenario, design: Design): string[] | null {
   const { isKept, every } = scenario.spec.backup;

@@ -1,10 +1,10 @@
+import type { Obstacle } from "../../results/plan.js";
 import { requiresSafeguard } from "../../scenario/prices/safeguardsSchema.js";
 import { candidatesFor, type Unfit } from "../candidates/candidates.js";
 import { nameOf } from "../candidates/names.js";
 import { cheapest } from "../candidates/search.js";
 import type { Terms } from "../evaluation/judge.js";
 import { newGauge } from "../evaluation/measure.js";
-import type { Obstacle } from "../planResult.js";
 import type { Asked } from "../question.js";
 import { shortlist } from "../selection/shortlist.js";
 import { settingsOpen } from "../settings/bettered.js";

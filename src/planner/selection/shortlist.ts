@@ -1,4 +1,5 @@
 import { objectiveNamed } from "../../objectives/registry.js";
+import type { Search } from "../../results/plan.js";
 import type { Progress } from "../../study/method/ask.js";
 import type { Candidate } from "../candidates/candidates.js";
 import { bestSoFar } from "../candidates/names.js";
@@ -6,7 +7,6 @@ import { findCluster } from "../environment/cluster.js";
 import { findStrongestVariant, listPlausibleVariants, priceWithoutFailures } from "../environment/variants.js";
 import { misfits, stated, type Terms, without } from "../evaluation/judge.js";
 import { levelOfEach } from "../evaluation/measure.js";
-import type { Search } from "../planResult.js";
 import { contenderOf, limitsOf, YEARS } from "./contender.js";
 import type { Race } from "./field.js";
 import { race } from "./race.js";

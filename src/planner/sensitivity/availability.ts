@@ -1,9 +1,9 @@
 import { share } from "../../input/format/numbers.js";
 import { exactly } from "../../kernel/statistics/estimates.js";
+import type { Flip } from "../../results/plan.js";
 import { cheapest, insteadText, type Market, priced, withEveryVariant } from "../candidates/search.js";
 import { type Judgement, judge, type Terms } from "../evaluation/judge.js";
 import { cautious } from "../evaluation/measure.js";
-import type { Flip } from "../planResult.js";
 
 /** As share of the unavailability, on this side of an availability at which the advice flips. */
 const ASIDE = 1e-6;

@@ -1,11 +1,12 @@
+import { HOUR } from "../../input/units/time.js";
 import { DAILY, HOURLY, moneyPer, type Period, YEARLY } from "../../objectives/moneyPer.js";
+import type { Flip } from "../../results/plan.js";
 import type { Candidate } from "../candidates/candidates.js";
 import { nameBeside } from "../candidates/names.js";
 import { cheapest, type Market, priced, withEveryVariant } from "../candidates/search.js";
 import { findCluster } from "../environment/cluster.js";
 import { judge, type Terms } from "../evaluation/judge.js";
 import { secondsPaid } from "../evaluation/measure.js";
-import type { Flip } from "../planResult.js";
 
 /** Nobody loses more in an hour than so many years of the infrastructure cost: dearer downtime is no threshold to think about. */
 const MOST_YEARS_AN_HOUR = 1000;
@@ -20,7 +21,7 @@ export const downtimePriceFlips = (market: Market, chosen: Candidate, terms: Ter
 
 /** Costs are straight lines over the price of downtime: the nearest line that crosses from above takes over. */
 function dearerDowntime(market: Market, chosen: Candidate, terms: Terms): Flip | null {
-  const most = (MOST_YEARS_AN_HOUR * chosen.infrastructure) / 3600;
+  const most = (MOST_YEARS_AN_HOUR * chosen.infrastructure) / HOUR;
   const crossings = crossingsOf(market, chosen, terms).filter(
     ({ at, steeper }) => !steeper && at > terms.downtimeCost && at < most,
   );

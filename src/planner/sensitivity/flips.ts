@@ -1,6 +1,6 @@
+import type { Flip } from "../../results/plan.js";
 import type { Market } from "../candidates/search.js";
 import type { Judgement, Terms } from "../evaluation/judge.js";
-import type { Flip } from "../planResult.js";
 import { availabilityFlips } from "./availability.js";
 import { downtimePriceFlips } from "./downtimePrice.js";
 import { machinePriceFlips } from "./machinePrice.js";

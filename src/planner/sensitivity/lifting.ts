@@ -1,10 +1,10 @@
 import { sitesWithNodes } from "../../cluster/site/sitesSpec.js";
+import type { Constraint, Relaxation } from "../../results/plan.js";
 import { type Candidate, candidatesFor } from "../candidates/candidates.js";
 import { nameOf } from "../candidates/names.js";
 import { cheapest, type Market } from "../candidates/search.js";
 import { asking, only, type Terms } from "../evaluation/judge.js";
 import { newGauge } from "../evaluation/measure.js";
-import type { Constraint, Relaxation } from "../planResult.js";
 import type { Asked } from "../question.js";
 import { shortlist } from "../selection/shortlist.js";
 import { settingsOpen } from "../settings/bettered.js";

@@ -1,9 +1,9 @@
 import { sum } from "../../input/format/numbers.js";
+import type { Flip } from "../../results/plan.js";
 import { machineOf, paidForMachines } from "../../study/cost.js";
 import type { Candidate } from "../candidates/candidates.js";
 import { cheapest, insteadText, type Market, shortest } from "../candidates/search.js";
 import type { Terms } from "../evaluation/judge.js";
-import type { Flip } from "../planResult.js";
 
 /** Nobody is wrong about a price by more. */
 const FURTHEST = 10;

@@ -3,7 +3,9 @@ import type { ClusterSpec } from "../../cluster/spec.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { formatShare } from "../../input/units/share.js";
 import { stretched } from "../../kernel/distributions/composite/stretched.js";
+import { bisect, geometricMean } from "../../kernel/math/bisection.js";
 import { resultsOf, task } from "../../kernel/tasks/task.js";
+import type { Flip } from "../../results/plan.js";
 import type { Candidate } from "../candidates/candidates.js";
 import { cheapest, insteadText, inTheWayOf, type Market, priced } from "../candidates/search.js";
 import { quickerInPlace } from "../candidates/variants/restarts.js";
@@ -11,7 +13,6 @@ import { findCluster } from "../environment/cluster.js";
 import { boundTotalCost } from "../environment/variants.js";
 import type { Judgement, Terms } from "../evaluation/judge.js";
 import { newGauge } from "../evaluation/measure.js";
-import type { Flip } from "../planResult.js";
 
 /** Something about the cluster that could be otherwise than the scenario has it. */
 interface Lever {
@@ -152,12 +153,9 @@ function bracketOf(lever: Lever, { market: { candidates }, chosen, terms }: Sear
     if (other === undefined) break;
     seen.push(other);
     const few = candidates.filter(({ id }) => seen.includes(id));
-    [near, far] = [1, near];
-    while (Math.max(far / near, near / far) > NARROW) {
-      const middle = Math.sqrt(near * far);
-      if (inTheWay(few, middle) === undefined) near = middle;
-      else far = middle;
-    }
+    const isBlocked = (factor: number) => inTheWay(few, factor) !== undefined;
+    const isNarrow = (a: number, b: number) => Math.max(b / a, a / b) <= NARROW;
+    ({ low: near, high: far } = bisect([1, near], isBlocked, { midpoint: geometricMean, isNarrow }));
   }
   return near === end ? null : { near, far };
 }

@@ -1,5 +1,6 @@
 import { formatDuration } from "../../input/units/duration.js";
 import { roundedDown, roundedUp } from "../../input/units/rounded.js";
+import type { Flip } from "../../results/plan.js";
 import type { Candidate } from "../candidates/candidates.js";
 import { nameOf } from "../candidates/names.js";
 import {
@@ -15,7 +16,6 @@ import {
 } from "../candidates/search.js";
 import { judge, type Terms } from "../evaluation/judge.js";
 import type { Effort } from "../evaluation/known.js";
-import type { Flip } from "../planResult.js";
 
 /** What is said to change at a recovery time must be so a hundredth beyond it. */
 const BEYOND = 1.01;

@@ -4,6 +4,7 @@ import type { Reach } from "../../objectives/objective.js";
 import { type ObjectiveName, objectiveNamed } from "../../objectives/registry.js";
 import { isAbsent } from "../../objectives/verdict.js";
 import { absentText, timeText } from "../../objectives/words.js";
+import type { Obstacle, Relaxation } from "../../results/plan.js";
 import type { Candidate, Unfit } from "../candidates/candidates.js";
 import { nameOf } from "../candidates/names.js";
 import { byTotal, cheapest, LONGEST, type Market, shortest, withEveryVariant } from "../candidates/search.js";
@@ -13,7 +14,6 @@ import { choosePractices, listVariants, withPractices } from "../environment/var
 import { asking, judge, only, stated, type Terms, without } from "../evaluation/judge.js";
 import { type Effort, knownOf } from "../evaluation/known.js";
 import { secondsDown } from "../evaluation/measure.js";
-import type { Obstacle, Relaxation } from "../planResult.js";
 import { withAllSettings } from "../settings/bettered.js";
 
 /** An objective that gives. */

@@ -1,6 +1,7 @@
 import { oldest } from "../../cluster/repair/backupSection.js";
 import { holdsData } from "../../cluster/site/sitesSpec.js";
 import { formatDuration } from "../../input/units/duration.js";
+import { HOUR, MINUTE } from "../../input/units/time.js";
 import { timesIn } from "../../objectives/byClass.js";
 import { restoredFrom } from "../../objectives/loss/losses.js";
 import type { Candidate } from "../candidates/candidates.js";
@@ -8,8 +9,6 @@ import { block, type Document } from "../document.js";
 import { planPresets } from "./planPresets.js";
 import type { Settable, Setting } from "./setting.js";
 
-const MINUTE = 60;
-const HOUR = 60 * MINUTE;
 /** How often people have copies made: a day is divided evenly. Seconds. */
 const USUAL = [
   ...[24, 12, 8, 6, 4, 3, 2, 1].map((hours) => hours * HOUR),

@@ -1,3 +1,4 @@
+import { getOrCompute, remembered } from "../../kernel/remembered.js";
 import { type Candidate, withWay } from "../candidates/candidates.js";
 import { AS_IT_IS, both, type Way } from "../candidates/variants/way.js";
 import type { Document } from "../document.js";
@@ -126,7 +127,7 @@ function mayHelp({ helps }: Setting, { misses }: Judgement, terms: Terms): boole
 }
 
 /** Purchases with what was set on them, by the words for it. */
-const known = new WeakMap<Candidate, Map<string, Candidate | undefined>>();
+const known = remembered((_: Candidate) => new Map<string, Candidate | undefined>(), new WeakMap());
 
 /** A purchase with these settings; undefined where none of them means anything to it, or is not so already. */
 function settled(asked: Asked, plain: Candidate, terms: Terms, settings: readonly Setting[]): Candidate | undefined {
@@ -136,10 +137,7 @@ function settled(asked: Asked, plain: Candidate, terms: Terms, settings: readonl
     return more ? both(so, more) : so;
   }, AS_IT_IS);
   if (way.words === null) return undefined;
-  const those = known.get(plain) ?? new Map<string, Candidate | undefined>();
-  known.set(plain, those);
-  if (!those.has(way.words)) those.set(way.words, withWay(asked, plain, way));
-  return those.get(way.words);
+  return getOrCompute(known(plain), way.words, () => withWay(asked, plain, way));
 }
 
 /** A purchase with all that could be set on it at once; undefined where nothing could. */

@@ -1,5 +1,5 @@
 import { architectureNamed } from "../../architectures/registry.js";
-import { YEAR } from "../../input/units/duration.js";
+import { YEAR } from "../../input/units/time.js";
 import { block, type Document } from "../document.js";
 import { planPresets } from "./planPresets.js";
 import { type Settable, type Setting, withHours } from "./setting.js";

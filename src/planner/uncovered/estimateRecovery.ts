@@ -3,7 +3,7 @@ import { isClusterModel } from "../../cluster/model.js";
 import { oldest } from "../../cluster/repair/backupSection.js";
 import { type DomainSpec, holdsData, sitesWithNodes } from "../../cluster/site/sitesSpec.js";
 import { hasRedundantMembers } from "../../cluster/work/work.js";
-import { YEAR } from "../../input/units/duration.js";
+import { YEAR } from "../../input/units/time.js";
 import type { Law } from "../../kernel/distributions/law.js";
 import { log, log1p } from "../../kernel/math/maths.js";
 import { masterKey, Streams } from "../../kernel/random/streams.js";

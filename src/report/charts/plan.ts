@@ -1,5 +1,5 @@
 import { sum } from "../../input/format/numbers.js";
-import { YEAR } from "../../input/units/duration.js";
+import { YEAR } from "../../input/units/time.js";
 import { log } from "../../kernel/math/maths.js";
 import type { Filled } from "../../metrics/forms.js";
 import type { capacitySchema } from "../../results/capacity.js";

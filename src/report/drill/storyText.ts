@@ -1,5 +1,6 @@
 import { grouped } from "../../input/format/digits.js";
 import { formatDuration } from "../../input/units/duration.js";
+import { HOUR } from "../../input/units/time.js";
 import type { Happening, Standing } from "../../results/drill.js";
 import type { Trace } from "../../study/drill/trace.js";
 import { quoted } from "../format/groundsText.js";
@@ -34,8 +35,6 @@ export function storyLines(happenings: readonly Happening[], width: number): str
     return [heads[i]!.padEnd(room) + first, ...rest.map((line) => " ".repeat(room) + line)];
   });
 }
-
-const HOUR = 3600;
 
 /** Seconds to the millisecond; in a long story hours, minutes and seconds. */
 function clockFor(longest: number): (time: number) => string {

@@ -2,7 +2,8 @@
 
 import { powerOf } from "../../input/format/digits.js";
 import { phrase } from "../../input/format/said.js";
-import { roughDuration, YEAR } from "../../input/units/duration.js";
+import { roughDuration } from "../../input/units/duration.js";
+import { YEAR } from "../../input/units/time.js";
 import type { Forecast } from "../../results/forecast.js";
 import type { Estimate, Result } from "../../results/result.js";
 import type { StackResult } from "../../results/stack.js";

@@ -1,6 +1,6 @@
 import { grouped } from "../../input/format/digits.js";
+import { YEAR } from "../../input/units/time.js";
 import type { Assumption, Result } from "../../results/result.js";
-import { YEAR } from "../../solvers/simulation/observers/observation.js";
 import { listed, type Paint, titled, wrapped } from "./layout.js";
 
 /** What figures rest on. */

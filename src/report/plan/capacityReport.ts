@@ -1,7 +1,7 @@
 import { availability } from "../../input/format/numbers.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { formatShare } from "../../input/units/share.js";
-import type { CapacityResult } from "../../planner/capacity/capacityResult.js";
+import type { CapacityResult } from "../../results/capacity.js";
 import { assumptionParts, list, type Report, table } from "../html/report.js";
 import { headline, SPREAD, stepRows, zoneTexts } from "./capacityText.js";
 

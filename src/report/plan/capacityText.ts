@@ -1,7 +1,7 @@
 import { availability, sum } from "../../input/format/numbers.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { formatShare } from "../../input/units/share.js";
-import type { CapacityResult, CapacityStep, Range, Spread, ZoneLoss } from "../../planner/capacity/capacityResult.js";
+import type { CapacityResult, CapacityStep, Range, Spread, ZoneLoss } from "../../results/capacity.js";
 import { columns, listed, paintOf, type Style, wrapped } from "../format/layout.js";
 
 /** Rows a person reads; of more, the first ones and the last. */

@@ -1,7 +1,7 @@
 import { duration, money, sum } from "../../input/format/numbers.js";
 import { nameOf } from "../../planner/candidates/names.js";
 import { fieldsOf } from "../../planner/document.js";
-import type { Judged, PlanResult } from "../../planner/planResult.js";
+import type { Judged, PlanResult } from "../../results/plan.js";
 import { columns, listed, paintOf, type Style, wrapped } from "../format/layout.js";
 
 /** What is different between a plan and an earlier one: the advice first, then what was asked, the figures, and what will do now. */

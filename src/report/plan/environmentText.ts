@@ -1,7 +1,7 @@
 import { sum } from "../../input/format/numbers.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { formatSaving } from "../../planner/environment/measures.js";
-import type { PlanResult } from "../../planner/planResult.js";
+import type { PlanResult } from "../../results/plan.js";
 import type { Measures, NotCovered } from "../../results/planEnvironment.js";
 
 /** The table of measures, with its head. The first cell marks those that are part of the recommendation. */

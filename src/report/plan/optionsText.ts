@@ -1,7 +1,7 @@
 import { duration, money, ninesOf, sum } from "../../input/format/numbers.js";
 import { latencyText } from "../../objectives/latencyP99.js";
 import { nameOf } from "../../planner/candidates/names.js";
-import type { Option, OptionKind, PlanResult, UnderLoad } from "../../planner/planResult.js";
+import type { Option, OptionKind, PlanResult, UnderLoad } from "../../results/plan.js";
 import type { Estimate } from "../../results/result.js";
 import { causeShares } from "../run/causes.js";
 

@@ -1,5 +1,5 @@
 import { chance, duration, money, sum } from "../../input/format/numbers.js";
-import type { PlanResult } from "../../planner/planResult.js";
+import type { PlanResult } from "../../results/plan.js";
 import { assumptionParts, list, type Report, table, warningTexts } from "../html/report.js";
 import { objectiveTable, singleFaults } from "../html/resultReport.js";
 import { formatCauses, listMeasureRows } from "./environmentText.js";

@@ -1,7 +1,8 @@
 import { sum } from "../../input/format/numbers.js";
-import { formatDuration, YEAR } from "../../input/units/duration.js";
+import { formatDuration } from "../../input/units/duration.js";
+import { YEAR } from "../../input/units/time.js";
 import { nameOf } from "../../planner/candidates/names.js";
-import type { Growing, PlanResult, Purchase } from "../../planner/planResult.js";
+import type { Growing, PlanResult, Purchase } from "../../results/plan.js";
 import { columns, listed, paintOf, type Style, wrapped } from "../format/layout.js";
 import { formatSafeguards } from "./safeguardsText.js";
 

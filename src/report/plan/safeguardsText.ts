@@ -1,5 +1,5 @@
 import { said } from "../../input/format/said.js";
-import type { Obstacle } from "../../planner/planResult.js";
+import type { Obstacle } from "../../results/plan.js";
 import type { Safeguards } from "../../results/safeguards.js";
 
 /** Returns a line for the safeguards that a design includes, and one for the risks of those that are waived. */

@@ -1,6 +1,6 @@
 import { commentedYaml } from "../../input/yaml/commentedYaml.js";
 import { nameOf } from "../../planner/candidates/names.js";
-import type { PlanResult } from "../../planner/planResult.js";
+import type { PlanResult } from "../../results/plan.js";
 import { formatSafeguards } from "./safeguardsText.js";
 
 const COMMENTS: Readonly<Record<string, string>> = {

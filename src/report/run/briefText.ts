@@ -1,7 +1,7 @@
 import { duration, sum, yearsSeen } from "../../input/format/numbers.js";
 import { said } from "../../input/format/said.js";
 import { assumedCount } from "../../input/presets/assumption.js";
-import { YEAR } from "../../input/units/duration.js";
+import { YEAR } from "../../input/units/time.js";
 import { complement, plus, times } from "../../kernel/statistics/estimates.js";
 import { standInsText } from "../../metrics/replaced.js";
 import type { Estimate, Result } from "../../results/result.js";

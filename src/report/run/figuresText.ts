@@ -1,4 +1,5 @@
-import { formatDuration, YEAR } from "../../input/units/duration.js";
+import { formatDuration } from "../../input/units/duration.js";
+import { YEAR } from "../../input/units/time.js";
 import type { Told } from "../../metrics/list.js";
 import { OWN } from "../../metrics/own.js";
 import { standInsText } from "../../metrics/replaced.js";

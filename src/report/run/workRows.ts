@@ -1,8 +1,7 @@
 import { formatDuration } from "../../input/units/duration.js";
+import { DAY } from "../../input/units/time.js";
 import type { Result } from "../../results/result.js";
 import { ownText } from "../format/figureRows.js";
-
-const DAY = 86_400;
 
 /** What of it a person wants first; nothing for a service that only has to be up. */
 export function workRows(result: Result): string[][] {

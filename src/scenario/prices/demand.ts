@@ -1,4 +1,4 @@
-import { YEAR } from "../../input/units/duration.js";
+import { YEAR } from "../../input/units/time.js";
 import { log1p, pow } from "../../kernel/math/maths.js";
 
 /** Demand over the years. */

@@ -1,11 +1,12 @@
 import { z } from "zod";
 import { quote } from "../../input/diagnostics/problem.js";
 import { block, quantity } from "../../input/document/fields.js";
-import { parseDuration, YEAR } from "../../input/units/duration.js";
+import { parseDuration } from "../../input/units/duration.js";
 import { parseMoney, parseMoneyRate } from "../../input/units/money.js";
 import { firstOf, hasBound, type Parsed } from "../../input/units/quantity.js";
 import { parseRate } from "../../input/units/rate.js";
 import { parseShare } from "../../input/units/share.js";
+import { YEAR } from "../../input/units/time.js";
 
 /**
  * Reads an expected figure into the unit figures are printed in. A duration becomes seconds, a rate (`1.96e-5/h`)

@@ -4,6 +4,7 @@ import { type Finding, quote } from "../../input/diagnostics/problem.js";
 import { law } from "../../input/distributions/lawNotation.js";
 import { block, crews, moneyRate } from "../../input/document/fields.js";
 import { type Catalogue, namesUnder, type Preset } from "../../input/presets/presets.js";
+import { getOrCompute } from "../../kernel/remembered.js";
 
 /** The contract that others are like unless they say. */
 const USUAL = "next-business-day";
@@ -33,13 +34,9 @@ const known = new WeakMap<Catalogue, Map<string, Catalogue>>();
 export function withOwnContracts(catalogue: Catalogue, data: unknown): Catalogue {
   const written = (data as { repairContracts?: unknown } | undefined)?.repairContracts;
   if (written === undefined || !ownContracts.safeParse(written).success) return catalogue;
-  const text = JSON.stringify(written);
-  const found = known.get(catalogue) ?? new Map<string, Catalogue>();
-  known.set(catalogue, found);
-  const own =
-    found.get(text) ?? Object.entries(written as z.input<typeof ownContracts>).reduce(withContract, catalogue);
-  found.set(text, own);
-  return own;
+  const found = getOrCompute(known, catalogue, () => new Map<string, Catalogue>());
+  const contracts = Object.entries(written as z.input<typeof ownContracts>);
+  return getOrCompute(found, JSON.stringify(written), () => contracts.reduce(withContract, catalogue));
 }
 
 /** The same catalogue with one more contract, or another in its place: what it says, and for the rest what the one it is like does. */

@@ -1,8 +1,9 @@
 import { presetOf } from "../../input/presets/defaults.js";
 import { type Catalogue, namesUnder, type Preset } from "../../input/presets/presets.js";
-import { parseDuration, YEAR } from "../../input/units/duration.js";
+import { parseDuration } from "../../input/units/duration.js";
 import { parseMoney, parseMoneyRate } from "../../input/units/money.js";
 import { firstOf } from "../../input/units/quantity.js";
+import { YEAR } from "../../input/units/time.js";
 import type { Contract, Price, PriceList } from "../scenario.js";
 import type { PriceValue } from "./pricesSchema.js";
 

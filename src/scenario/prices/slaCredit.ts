@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { block, moneyRate, share } from "../../input/document/fields.js";
-import { YEAR } from "../../input/units/duration.js";
 import type { MoneyRate } from "../../input/units/money.js";
 import { parseRatio } from "../../input/units/share.js";
+import { YEAR } from "../../input/units/time.js";
 
 /**
  * What customers are paid back of their fee for a period in which the service was less available than promised, in steps as cloud providers

@@ -1,6 +1,7 @@
+import { YEAR } from "../../input/units/time.js";
 import { DOWN, type Model } from "../../kernel/model.js";
 import { WeightedDurations } from "../../kernel/statistics/durations/weightedDurations.js";
-import { Column, type Observation, YEAR } from "../simulation/observers/observation.js";
+import { Column, type Observation } from "../simulation/observers/observation.js";
 import { type Collector, Paths } from "../simulation/observers/paths.js";
 import { rtoOf, sightOf } from "../simulation/observers/sight.js";
 import type { Listener } from "../simulation/simulation.js";

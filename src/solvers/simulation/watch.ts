@@ -1,11 +1,12 @@
 import { PRICED_DOWN } from "../../cluster/demands/priceProfile.js";
+import { YEAR } from "../../input/units/time.js";
 import type { Model } from "../../kernel/model.js";
 import { Durations } from "../../kernel/statistics/durations/durations.js";
 import { engineFor, type Shared } from "./engine/engine.js";
 import { Handlers } from "./engine/handlers.js";
 import type { Accounts, Sums } from "./engine/sums.js";
 import type { Account } from "./observers/account.js";
-import { CLASSES, Collected, Column, longRunFrom, type Observation, YEAR } from "./observers/observation.js";
+import { CLASSES, Collected, Column, longRunFrom, type Observation } from "./observers/observation.js";
 import type { Bill } from "./observers/paths.js";
 import { Periods } from "./observers/periods.js";
 import { type HourlyCharges, PricedDowntime } from "./observers/pricedDowntime.js";

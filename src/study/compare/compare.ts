@@ -1,3 +1,4 @@
+import { YEAR } from "../../input/units/time.js";
 import { SERVICE_DOWN } from "../../kernel/model.js";
 import { minus } from "../../kernel/statistics/estimates.js";
 import { pairedDifference } from "../../kernel/statistics/means/mean.js";
@@ -5,7 +6,7 @@ import { task } from "../../kernel/tasks/task.js";
 import type { Sample } from "../../metrics/sample.js";
 import type { Comparison, Difference } from "../../results/comparison.js";
 import type { Result } from "../../results/result.js";
-import { Column, YEAR } from "../../solvers/simulation/observers/observation.js";
+import { Column } from "../../solvers/simulation/observers/observation.js";
 import { accountedFor, answerBy, answerFrom, choiceOf, type Question } from "../answer.js";
 import { listModeledOutages } from "../forecast/environmentOutages.js";
 import { type Ask, isOver, type Progress, withPart } from "../method/ask.js";

@@ -1,10 +1,10 @@
 import { isClusterModel } from "../../cluster/model.js";
+import { YEAR } from "../../input/units/time.js";
 import { exp, expm1, log1p } from "../../kernel/math/maths.js";
 import type { Model } from "../../kernel/model.js";
 import { plus, times } from "../../kernel/statistics/estimates.js";
 import type { Purchase } from "../../results/comparison.js";
 import type { Estimate, Result } from "../../results/result.js";
-import { YEAR } from "../../solvers/simulation/observers/observation.js";
 import type { Question } from "../answer.js";
 import type { EnvironmentOutage } from "../forecast/environmentOutages.js";
 

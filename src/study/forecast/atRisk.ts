@@ -1,6 +1,6 @@
 import { DISRUPTION_CLASSES, type DisruptionClass } from "../../cluster/disruption/disruptionClass.js";
 import { share } from "../../input/format/numbers.js";
-import { YEAR } from "../../input/units/duration.js";
+import { YEAR } from "../../input/units/time.js";
 import { exp } from "../../kernel/math/maths.js";
 import { type Estimate, exactly } from "../../kernel/statistics/estimates.js";
 import type { Held } from "../../objectives/objective.js";

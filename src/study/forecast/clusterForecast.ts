@@ -1,6 +1,6 @@
 import { designNamed } from "../../architectures/registry.js";
 import type { ClusterSpec } from "../../cluster/spec.js";
-import { YEAR } from "../../input/units/duration.js";
+import { YEAR } from "../../input/units/time.js";
 import { exponential } from "../../kernel/distributions/exponential.js";
 import type { Figures } from "../../metrics/figures.js";
 import { simulatedFigures } from "../../metrics/simulated.js";

@@ -1,4 +1,4 @@
-import { YEAR } from "../../input/units/duration.js";
+import { YEAR } from "../../input/units/time.js";
 import type { Estimate } from "../../kernel/statistics/estimates.js";
 import type { Forecast } from "../../results/forecast.js";
 import type { Scenario } from "../../scenario/scenario.js";

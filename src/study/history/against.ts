@@ -1,6 +1,7 @@
 import type { HistoryOptions } from "../../importers/outages/options.js";
 import { said } from "../../input/format/said.js";
-import { formatDuration, YEAR } from "../../input/units/duration.js";
+import { formatDuration } from "../../input/units/duration.js";
+import { YEAR } from "../../input/units/time.js";
 import type { Estimate } from "../../kernel/statistics/estimates.js";
 import { type ServiceHours, serviceHoursOf } from "../../objectives/availability.js";
 import type { AgainstHistory } from "../../results/fit.js";

@@ -3,7 +3,7 @@ import type { Choices } from "../../importers/outages/options.js";
 import { dayText } from "../../input/dates/calendar.js";
 import { Unreadable } from "../../input/source/source.js";
 import { formatDuration } from "../../input/units/duration.js";
-import { DAY } from "../../input/units/period.js";
+import { DAY } from "../../input/units/time.js";
 import { pow } from "../../kernel/math/maths.js";
 import { lengthOf, within } from "./outages.js";
 

@@ -1,4 +1,4 @@
-import { YEAR } from "../../input/units/duration.js";
+import { YEAR } from "../../input/units/time.js";
 import type { AgainstHistory } from "../../results/fit.js";
 import type { Forecast } from "../../results/forecast.js";
 import { calibrateOutage, MAX_CALIBRATION } from "../../scenario/environment/calibration.js";

@@ -1,7 +1,7 @@
 import type { Span } from "../../importers/outages/history.js";
 import { said } from "../../input/format/said.js";
-import { formatDuration, YEAR } from "../../input/units/duration.js";
-import { HOUR } from "../../input/units/period.js";
+import { formatDuration } from "../../input/units/duration.js";
+import { HOUR, YEAR } from "../../input/units/time.js";
 import { ENOUGH, type FittedLaw, fittedLaws } from "../../kernel/statistics/durations/fittedLaws.js";
 import { complement, type Estimate, times } from "../../kernel/statistics/estimates.js";
 import { poissonRateInterval } from "../../kernel/statistics/means/poissonRate.js";

@@ -1,5 +1,6 @@
 import { type Problem, quote } from "../../input/diagnostics/problem.js";
-import { parseDuration, YEAR } from "../../input/units/duration.js";
+import { parseDuration } from "../../input/units/duration.js";
+import { YEAR } from "../../input/units/time.js";
 
 const LONGEST_YEARS = 100;
 

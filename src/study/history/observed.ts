@@ -10,7 +10,7 @@ import { counted, said } from "../../input/format/said.js";
 import { type Source, Unreadable } from "../../input/source/source.js";
 import { lengthOf as dayLength, formatDayHours } from "../../input/units/dayHours.js";
 import { formatDuration } from "../../input/units/duration.js";
-import { DAY } from "../../input/units/period.js";
+import { DAY } from "../../input/units/time.js";
 import type { ServiceHours } from "../../objectives/availability.js";
 import type { Fit } from "../../results/fit.js";
 import { describeCounting, describeSeverities, isSlight } from "./counting.js";

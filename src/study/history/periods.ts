@@ -1,4 +1,5 @@
-import { DAY } from "../../input/units/period.js";
+import { WEEK } from "../../input/units/time.js";
+import { bisect } from "../../kernel/math/bisection.js";
 import { pow } from "../../kernel/math/maths.js";
 import { normalQuantile } from "../../kernel/math/special/distributions.js";
 import type { Stream } from "../../kernel/random/stream.js";
@@ -56,7 +57,6 @@ export function drawServiceDowntimes(
   };
 }
 
-const WEEK = 7 * DAY;
 const SHARE_SAMPLES = 100_000;
 
 type Sampler = (stream: Stream) => number;
@@ -93,12 +93,7 @@ function drawnLike({ p5, p50, p95, p99, max, count }: Quantiles, mean: number): 
     const [usual, long] = [lengths(0, 1 - TAIL, bend), lengths(1 - TAIL, TAIL, bend)];
     return { usual, long, scale: (POINTS * mean) / ((1 - TAIL) * compensatedSum(usual) + TAIL * compensatedSum(long)) };
   };
-  let [low, high] = [0, 10];
-  while (high - low > 1e-3) {
-    const bend = (low + high) / 2;
-    if (bent(bend).scale < 1) low = bend;
-    else high = bend;
-  }
+  const { low } = bisect([0, 10], (bend) => !(bent(bend).scale < 1), { isNarrow: (a, b) => b - a <= 1e-3 });
   const { usual, long, scale } = bent(low);
   return (stream) => scale * (stream.uniform() < TAIL ? long : usual)[Math.floor(POINTS * stream.uniform())]!;
 }

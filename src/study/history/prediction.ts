@@ -1,6 +1,6 @@
 import { counted, said } from "../../input/format/said.js";
 import { formatDuration } from "../../input/units/duration.js";
-import { DAY, HOUR } from "../../input/units/period.js";
+import { DAY, HOUR } from "../../input/units/time.js";
 import { gamma } from "../../kernel/distributions/gamma.js";
 import { exp, expm1, log, log1p } from "../../kernel/math/maths.js";
 import { inverseLogNormalSurvivalTail, logNormalSurvivalTail } from "../../kernel/math/special/distributions.js";

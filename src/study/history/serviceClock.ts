@@ -3,9 +3,10 @@ import type { HistoryOptions } from "../../importers/outages/options.js";
 import { type TimeZone, toUtc } from "../../input/dates/timeZone.js";
 import type { Problem } from "../../input/diagnostics/problem.js";
 import { lengthOf, parseDayHours } from "../../input/units/dayHours.js";
-import { DAY } from "../../input/units/period.js";
 import type { Parsed } from "../../input/units/quantity.js";
+import { DAY } from "../../input/units/time.js";
 import { parseWeekdays } from "../../input/units/weekdays.js";
+import { countAtMost } from "../../kernel/math/bisection.js";
 import { type ServiceHours, serviceHoursOf } from "../../objectives/availability.js";
 import type { Track } from "./outages.js";
 
@@ -45,15 +46,9 @@ export function createServiceClock(period: Span, { hours, days }: ServiceHours, 
     windows.push({ from, to, elapsed });
     elapsed += to - from;
   }
+  const openings = windows.map(({ from }) => from);
   return (moment) => {
-    // Binary search for the number of windows that have opened.
-    let [low, high] = [0, windows.length];
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (windows[middle]!.from <= moment) low = middle + 1;
-      else high = middle;
-    }
-    const last = windows[low - 1];
+    const last = windows[countAtMost(openings, moment) - 1];
     return last ? last.elapsed + Math.min(moment, last.to) - last.from : 0;
   };
 }

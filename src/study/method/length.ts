@@ -1,5 +1,6 @@
 import { said } from "../../input/format/said.js";
-import { type Observation, YEAR } from "../../solvers/simulation/observers/observation.js";
+import { YEAR } from "../../input/units/time.js";
+import type { Observation } from "../../solvers/simulation/observers/observation.js";
 import { mostEvents, type Pace } from "../../solvers/simulation/tooManyEvents.js";
 import type { TimeLimit } from "./ask.js";
 

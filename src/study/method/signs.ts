@@ -1,3 +1,4 @@
+import { YEAR } from "../../input/units/time.js";
 import type { Model } from "../../kernel/model.js";
 import { masterKey } from "../../kernel/random/streams.js";
 import { effectiveEvents } from "../../kernel/statistics/events.js";
@@ -5,7 +6,7 @@ import { outageEvents } from "../../metrics/sample.js";
 import { enumerate, TooManyStates } from "../../solvers/markov/stateSpace/enumerate.js";
 import { EFFORT, type Effort } from "../../solvers/rareEvent/accelerate.js";
 import { type Pilot, pilot } from "../../solvers/rareEvent/pilot.js";
-import { type Observation, YEAR } from "../../solvers/simulation/observers/observation.js";
+import type { Observation } from "../../solvers/simulation/observers/observation.js";
 import { AcceleratedRun, acceleratedEvents, crudeEvents, PILOT_EVENTS, TOO_LATE } from "./accelerated.js";
 import { type Ask, isOver } from "./ask.js";
 import type { Signs } from "./choice.js";

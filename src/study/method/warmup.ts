@@ -3,8 +3,8 @@ import { promotes } from "../../cluster/replication/replicationSection.js";
 import { SECTIONS } from "../../cluster/sections.js";
 import { domainsAround, innermost } from "../../cluster/site/sitesSpec.js";
 import type { ClusterSpec, FailureModeSpec } from "../../cluster/spec.js";
+import { YEAR } from "../../input/units/time.js";
 import type { Law } from "../../kernel/distributions/law.js";
-import { YEAR } from "../../solvers/simulation/observers/observation.js";
 
 const sections = Object.values(SECTIONS);
 

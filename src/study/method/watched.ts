@@ -1,9 +1,10 @@
+import { YEAR } from "../../input/units/time.js";
 import type { Model } from "../../kernel/model.js";
 import { masterKey } from "../../kernel/random/streams.js";
 import { remembered } from "../../kernel/remembered.js";
 import { task } from "../../kernel/tasks/task.js";
 import { TooMuch } from "../../kernel/tooMuch.js";
-import { type Observation, YEAR } from "../../solvers/simulation/observers/observation.js";
+import type { Observation } from "../../solvers/simulation/observers/observation.js";
 import { mostEvents, type Pace } from "../../solvers/simulation/tooManyEvents.js";
 import { handlersOf, Watch } from "../../solvers/simulation/watch.js";
 import { Blocks } from "./blocks.js";

@@ -1,3 +1,4 @@
+import { bisect } from "../../kernel/math/bisection.js";
 import { exp } from "../../kernel/math/maths.js";
 import { type Sojourn, sojourn } from "../../kernel/math/queue.js";
 import type { Phase } from "../../results/drill.js";
@@ -63,13 +64,8 @@ const STEPS = 60;
 
 /** The t at which a falling tail comes down to 1 − q, by halving. */
 function quantile(tail: (t: number) => number, q: number, scale: number): number {
-  let low = 0;
   let high = scale;
   while (tail(high) > 1 - q) high *= 2;
-  for (let step = 0; step < STEPS && high - low > 1e-12 * high; step++) {
-    const middle = (low + high) / 2;
-    if (tail(middle) > 1 - q) low = middle;
-    else high = middle;
-  }
-  return high;
+  const isNarrow = (a: number, b: number) => b - a <= 1e-12 * b;
+  return bisect([0, high], (t) => !(tail(t) > 1 - q), { maxSteps: STEPS, isNarrow }).high;
 }

@@ -2,7 +2,7 @@ import type { Service } from "../../importers/description/service.js";
 import { settingsIn } from "../../importers/inForce.js";
 import { valuesIn } from "../../importers/scenarioOf.js";
 import type { Catalogue } from "../../input/presets/presets.js";
-import { madeOnce } from "../../kernel/remembered.js";
+import { BoundedCache, remembered } from "../../kernel/remembered.js";
 import { quantiles } from "../../metrics/quantiles.js";
 import type { FaultKind } from "../../platforms/protocol.js";
 import type { Estimate, Quantiles } from "../../results/result.js";
@@ -34,12 +34,11 @@ const MANY = 8;
 export function gaugeWith(catalogue: Catalogue, services: number): Gauge {
   const shared: Ask = { ...BRIEFLY, method: "crude", maxEvents: (BRIEFLY.maxEvents * MANY) / services };
   const once = <T>(find: (scenario: Scenario) => T | undefined) => {
-    const made = madeOnce<T | undefined>();
-    return (written: object): T | undefined =>
-      made(written, () => {
-        const read = readScenario(JSON.stringify(written), "service", catalogue);
-        return "problems" in read ? undefined : find(read.scenario);
-      });
+    const evaluate = remembered((text: string) => {
+      const read = readScenario(text, "service", catalogue);
+      return "problems" in read ? undefined : find(read.scenario);
+    }, new BoundedCache());
+    return (written: object): T | undefined => evaluate(JSON.stringify(written));
   };
   const answered = (ask: Ask) =>
     once((scenario) => {

@@ -1,7 +1,7 @@
 import { designNamed } from "../../architectures/registry.js";
 import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
 import type { ClusterSpec } from "../../cluster/spec.js";
-import { YEAR } from "../../input/units/duration.js";
+import { YEAR } from "../../input/units/time.js";
 import type { Result } from "../../results/result.js";
 import type { SloResult } from "../../results/slo.js";
 import type { StackResult } from "../../results/stack.js";

@@ -1,3 +1,4 @@
+import { YEAR } from "../../input/units/time.js";
 import { betaQuantile } from "../../kernel/math/special/distributions.js";
 import { type Model, SERVICE_DOWN } from "../../kernel/model.js";
 import { masterKey } from "../../kernel/random/streams.js";
@@ -5,7 +6,7 @@ import type { WeightedDurations } from "../../kernel/statistics/durations/weight
 import type { Estimate } from "../../kernel/statistics/estimates.js";
 import { compensatedSum, squaresAbout } from "../../kernel/statistics/sum.js";
 import { causeOf } from "../../metrics/figures.js";
-import { Column, type Observation, YEAR } from "../../solvers/simulation/observers/observation.js";
+import { Column, type Observation } from "../../solvers/simulation/observers/observation.js";
 import { handlersOf } from "../../solvers/simulation/watch.js";
 import { type WindowLimits, WindowWatch } from "../../solvers/simulation/windowWatch.js";
 import { type Ask, isOver } from "../method/ask.js";

@@ -1,8 +1,8 @@
 import type { ClusterSpec } from "../../cluster/spec.js";
+import { YEAR } from "../../input/units/time.js";
 import { added, complement, type Estimate, times, UNKNOWN } from "../../kernel/statistics/estimates.js";
 import type { Figures } from "../../metrics/figures.js";
 import { NOBODY, type Reader } from "../../metrics/reader.js";
-import { YEAR } from "../../solvers/simulation/observers/observation.js";
 import { defaultWarmup, goesByAge, longestCycle, longestRepair, MOST } from "../method/warmup.js";
 import type { Combination } from "./combination.js";
 import type { StackQuestion } from "./stackQuestion.js";

@@ -1,10 +1,10 @@
+import { YEAR } from "../../input/units/time.js";
 import { exactly } from "../../kernel/statistics/estimates.js";
 import { task } from "../../kernel/tasks/task.js";
 import type { Estimate, Result } from "../../results/result.js";
 import type { External } from "../../scenario/scenario.js";
 import { TooManyStates } from "../../solvers/markov/stateSpace/enumerate.js";
 import { EFFORT } from "../../solvers/rareEvent/accelerate.js";
-import { YEAR } from "../../solvers/simulation/observers/observation.js";
 import { answerBy, choiceOf, observationOf, type Question } from "../answer.js";
 import { AcceleratedRun } from "../method/accelerated.js";
 import { type Ask, isOver, withPart } from "../method/ask.js";

@@ -1,9 +1,9 @@
 import { perfectLevels, serviceLevel, serviceOutages } from "../../cluster/stack/stackModel.js";
+import { YEAR } from "../../input/units/time.js";
 import { complement, times, UNKNOWN } from "../../kernel/statistics/estimates.js";
 import type { Figures } from "../../metrics/figures.js";
 import type { Estimate } from "../../results/result.js";
 import type { Outages, ServiceResult } from "../../results/stack.js";
-import { YEAR } from "../../solvers/simulation/observers/observation.js";
 import type { Combination } from "./combination.js";
 import type { Alone } from "./members.js";
 import { understoodOf } from "./stackGrounds.js";

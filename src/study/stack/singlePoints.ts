@@ -1,3 +1,4 @@
+import { getOrCompute } from "../../kernel/remembered.js";
 import { faultsOf } from "../../metrics/insight.js";
 import type { Insight } from "../../results/result.js";
 import type { SinglePoint } from "../../results/stack.js";
@@ -22,8 +23,7 @@ export function singlePointsOf(
   const { members } = question.stack;
   const known = new Map<number, Alone>();
   const aloneIn = (service: number): Alone => {
-    if (!known.has(service)) known.set(service, aloneOf(question, service));
-    return known.get(service)!;
+    return getOrCompute(known, service, () => aloneOf(question, service));
   };
   const takesAll = (services: readonly number[]) => together.followsFrom(together.whole.down, services);
   const found: SinglePoint[] = [];

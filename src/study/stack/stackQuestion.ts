@@ -4,6 +4,7 @@ import type { DomainSpec } from "../../cluster/site/sitesSpec.js";
 import { externalModel } from "../../cluster/stack/external.js";
 import type { DomainOfService } from "../../cluster/stack/sharedDomains.js";
 import { type StackModel, stackModel } from "../../cluster/stack/stackModel.js";
+import { getOrCompute } from "../../kernel/remembered.js";
 import { withRecipe } from "../../kernel/tasks/recipes.js";
 import type { Scenario, StackSpec } from "../../scenario/scenario.js";
 import { designOf, type Question } from "../answer.js";
@@ -50,8 +51,7 @@ const domains = new WeakMap<StackQuestion, Domains>();
 
 /** The failure domains of the stack that fail, by name, and the services that are in each. */
 export function domainsOf(question: StackQuestion): Domains {
-  if (!domains.has(question)) domains.set(question, domainsIn(question));
-  return domains.get(question)!;
+  return getOrCompute(domains, question, domainsIn);
 }
 
 function domainsIn({ stack, clusters }: StackQuestion): Domains {
@@ -60,8 +60,7 @@ function domainsIn({ stack, clusters }: StackQuestion): Domains {
     if (own?.kind !== "cluster" || !own.sharesSites) continue;
     for (const [domain, { name, fails }] of (clusters[service]?.scenario.spec.sites ?? []).entries()) {
       if (!fails) continue;
-      if (!known.has(name)) known.set(name, []);
-      known.get(name)!.push({ service, domain });
+      getOrCompute(known, name, () => []).push({ service, domain });
     }
   }
   return known;

@@ -7,6 +7,7 @@ import {
   serviceLevel,
   serviceOutages,
 } from "../../cluster/stack/stackModel.js";
+import { YEAR } from "../../input/units/time.js";
 import { masterKey } from "../../kernel/random/streams.js";
 import { remembered } from "../../kernel/remembered.js";
 import { bunched } from "../../kernel/statistics/bunched.js";
@@ -17,7 +18,6 @@ import { compensatedSum } from "../../kernel/statistics/sum.js";
 import { task } from "../../kernel/tasks/task.js";
 import type { Estimate, Result } from "../../results/result.js";
 import { Aftermath, type Followed, rateOf, type Span, type Strike } from "../../solvers/rareEvent/aftermath.js";
-import { YEAR } from "../../solvers/simulation/observers/observation.js";
 import { type Ask, isOver, withPart } from "../method/ask.js";
 import { Blocks } from "../method/blocks.js";
 import { Rows } from "../method/rows.js";

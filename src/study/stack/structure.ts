@@ -1,5 +1,6 @@
 import { type Dependencies, endToEnd, fromTheTop, type Standing, standings } from "../../cluster/stack/dependencies.js";
 import { Diagram, MOST_STEPS, type Statement, TooEntangled } from "../../kernel/decisionDiagram/diagram.js";
+import { getOrCompute } from "../../kernel/remembered.js";
 
 /** What may be so of a service: it is down by itself, does less by itself, or a storm harms it, by the number of the dependency. */
 export interface Cause {
@@ -46,8 +47,7 @@ function inOrder(stack: Dependencies, ways: Ways, first: readonly number[], step
   const made = stack.services.map(() => new Map<Cause["what"], Statement>());
   const cause = (service: number, what: Cause["what"]): Statement => {
     const known = made[service]!;
-    if (!known.has(what)) known.set(what, diagram.happened(causes.push({ service, what }) - 1));
-    return known.get(what)!;
+    return getOrCompute(known, what, () => diagram.happened(causes.push({ service, what }) - 1));
   };
   const own = (service: number): Standing<Statement> => {
     const [down = diagram.never, less = diagram.never] = ways(service).map((what) => cause(service, what));

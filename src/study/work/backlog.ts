@@ -1,12 +1,12 @@
 import type { StreamSpec } from "../../cluster/demands/streamSection.js";
 import type { LoadSpec } from "../../cluster/spec.js";
+import { DAY, YEAR } from "../../input/units/time.js";
 import type { Model } from "../../kernel/model.js";
 import { Durations } from "../../kernel/statistics/durations/durations.js";
 import { ratioInterval } from "../../kernel/statistics/means/ratio.js";
 import { shareOfTime } from "../../kernel/statistics/shares/shareOfTime.js";
 import type { Account } from "../../solvers/simulation/observers/account.js";
-import { YEAR } from "../../solvers/simulation/observers/observation.js";
-import { DAY, type DemandOver } from "./demandOver.js";
+import type { DemandOver } from "./demandOver.js";
 import { perYear, Violations, yearWithout } from "./violations.js";
 
 /** Seconds behind; times that a backlog was caught up with, and how long that took; those that lasted too long, and years with one. */

@@ -1,7 +1,7 @@
 import type { BatchSpec } from "../../cluster/demands/batchSection.js";
+import { YEAR } from "../../input/units/time.js";
 import { DOWN, type Model } from "../../kernel/model.js";
 import type { Account } from "../../solvers/simulation/observers/account.js";
-import { YEAR } from "../../solvers/simulation/observers/observation.js";
 import { perYear, Violations, yearWithout } from "./violations.js";
 
 const MISSED = 0;

@@ -1,10 +1,6 @@
 import type { PatternSpec } from "../../cluster/demands/patternSection.js";
+import { DAY, HOUR, MONTH, YEAR } from "../../input/units/time.js";
 import { compensatedSum } from "../../kernel/statistics/sum.js";
-import { YEAR } from "../../solvers/simulation/observers/observation.js";
-
-const HOUR = 3600;
-export const DAY = 24 * HOUR;
-const MONTH = YEAR / 12;
 
 /** The demand at a moment, as a share of the greatest, and until when it stays so. Seconds from a midnight on which a year begins. */
 export interface DemandOver {

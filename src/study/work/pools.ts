@@ -1,12 +1,13 @@
 import { atATime, type RequestsSpec } from "../../cluster/demands/requestsSection.js";
 import type { LoadSpec } from "../../cluster/spec.js";
+import { YEAR } from "../../input/units/time.js";
+import { bisect } from "../../kernel/math/bisection.js";
 import { log, log1p } from "../../kernel/math/maths.js";
 import { sojourn } from "../../kernel/math/queue.js";
 import type { Model } from "../../kernel/model.js";
 import { exactly } from "../../kernel/statistics/estimates.js";
 import { shareOfTime } from "../../kernel/statistics/shares/shareOfTime.js";
 import type { Account } from "../../solvers/simulation/observers/account.js";
-import { YEAR } from "../../solvers/simulation/observers/observation.js";
 import { latencyOf } from "../requests/latency.js";
 import type { DemandOver } from "./demandOver.js";
 
@@ -129,11 +130,5 @@ function mostFor(p99: number, nodes: number, reached: number, { takes }: Request
     return 1 - reached + reached * late <= MAY_BE_LATE;
   };
   if (suits(1)) return 1;
-  let [low, high] = [0, 1];
-  for (let i = 0; i < HALVINGS; i++) {
-    const middle = (low + high) / 2;
-    if (suits(middle)) low = middle;
-    else high = middle;
-  }
-  return low;
+  return bisect([0, 1], (share) => !suits(share), { maxSteps: HALVINGS }).low;
 }

@@ -1,5 +1,6 @@
 import { START_OF_WORKDAY } from "../../cluster/demands/priceProfile.js";
 import { lengthOf } from "../../input/units/dayHours.js";
+import { DAY, WEEK, YEAR } from "../../input/units/time.js";
 import { SERVICE_DOWN } from "../../kernel/model.js";
 import { complement, times } from "../../kernel/statistics/estimates.js";
 import type { Interval } from "../../kernel/statistics/interval.js";
@@ -8,10 +9,7 @@ import type { ServiceHours } from "../../objectives/availability.js";
 import type { Estimate } from "../../results/result.js";
 import type { Scenario } from "../../scenario/scenario.js";
 import type { Account, Sums } from "../../solvers/simulation/observers/account.js";
-import { YEAR } from "../../solvers/simulation/observers/observation.js";
 
-const DAY = 86_400;
-const WEEK = 7 * DAY;
 /** Where the week of a simulation begins: on Monday, when those who repair come to work. */
 const BEGINS = START_OF_WORKDAY * 3600;
 

@@ -1,3 +1,4 @@
+import { YEAR } from "../../input/units/time.js";
 import { exp } from "../../kernel/math/maths.js";
 import { times } from "../../kernel/statistics/estimates.js";
 import type { Interval } from "../../kernel/statistics/interval.js";
@@ -5,7 +6,6 @@ import { positiveTotalInterval } from "../../kernel/statistics/means/positiveTot
 import { clopperPearson } from "../../kernel/statistics/shares/clopperPearson.js";
 import { compensatedSum } from "../../kernel/statistics/sum.js";
 import type { Sums } from "../../solvers/simulation/observers/account.js";
-import { YEAR } from "../../solvers/simulation/observers/observation.js";
 
 /** Counts what goes wrong in a replication, and the whole years of its long run in which something does. */
 export class Violations {

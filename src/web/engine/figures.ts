@@ -1,7 +1,7 @@
 import { questionIn, stackIn } from "../../api/question.js";
 import { varied } from "../../api/varied.js";
 import { printableAnswer } from "../../input/diagnostics/printable.js";
-import { YEAR } from "../../input/units/duration.js";
+import { YEAR } from "../../input/units/time.js";
 import {
   describeLargestCauses,
   describeRisk,

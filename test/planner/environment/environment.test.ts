@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { plan, simulate, solve } from "../../../src/index.js";
-import { YEAR } from "../../../src/input/units/duration.js";
-import type { PlanResult } from "../../../src/planner/planResult.js";
+import { YEAR } from "../../../src/input/units/time.js";
 import { planReport } from "../../../src/report/plan/planReport.js";
 import { briefPlan } from "../../../src/report/plan/planText.js";
 import { scenarioText } from "../../../src/report/plan/scenarioText.js";
+import type { PlanResult } from "../../../src/results/plan.js";
 import { listEnvironmentOutages, sumUnavailability } from "../../../src/study/forecast/environmentOutages.js";
 import { scenario } from "../../scenario/catalogue.js";
 import { expectRunToAgree, findAdvice } from "../advice.js";

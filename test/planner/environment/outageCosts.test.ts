@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { YEAR } from "../../../src/input/units/duration.js";
+import { YEAR } from "../../../src/input/units/time.js";
 import { deterministic } from "../../../src/kernel/distributions/deterministic.js";
 import { exponential } from "../../../src/kernel/distributions/exponential.js";
 import { immediate } from "../../../src/kernel/distributions/immediate.js";

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
+import { YEAR } from "../../../src/input/units/time.js";
 import { candidatesFor } from "../../../src/planner/candidates/candidates.js";
 import { newGauge } from "../../../src/planner/evaluation/measure.js";
 import { readQuestion } from "../../../src/planner/question.js";
-import { YEAR } from "../../../src/solvers/simulation/observers/observation.js";
 import { answer } from "../../../src/study/answer.js";
 import { DEFAULT_ASK } from "../../../src/study/method/ask.js";
 import { catalogue } from "../../scenario/catalogue.js";

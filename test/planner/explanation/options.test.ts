@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { plan } from "../../../src/planner/plan.js";
-import type { OptionKind, PlanResult } from "../../../src/planner/planResult.js";
 import { MOST_LINES } from "../../../src/report/format/tenSeconds.js";
 import { briefPlan, planText } from "../../../src/report/plan/planText.js";
+import type { OptionKind, PlanResult } from "../../../src/results/plan.js";
 import { hasim } from "../../cli/hasim.js";
 import { catalogue } from "../../scenario/catalogue.js";
 import { planOf } from "../ask.js";

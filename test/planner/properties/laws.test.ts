@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Terms } from "../../../src/planner/evaluation/judge.js";
-import type { Judged, PlanResult } from "../../../src/planner/planResult.js";
+import type { Judged, PlanResult } from "../../../src/results/plan.js";
 import { freshPlanOf } from "../ask.js";
 import {
   type Asked,

@@ -1,7 +1,7 @@
 // @module-tag deep
 
 import { describe, expect, test } from "vitest";
-import type { Flip, PlanResult } from "../../../src/planner/planResult.js";
+import type { Flip, PlanResult } from "../../../src/results/plan.js";
 import { freshPlanOf, planOf } from "../ask.js";
 
 // Few candidates, some with a life of their own: what is asked again and again should be small.

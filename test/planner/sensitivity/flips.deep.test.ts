@@ -1,7 +1,7 @@
 // @module-tag deep
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import type { Flip } from "../../../src/planner/planResult.js";
+import type { Flip } from "../../../src/results/plan.js";
 import { freshPlanOf } from "../ask.js";
 import { type Question, question, textOf } from "../properties/smallQuestions.js";
 

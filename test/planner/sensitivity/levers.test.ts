@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import type { PlanResult } from "../../../src/planner/planResult.js";
 import { chartsOfPlan } from "../../../src/report/charts/chartsOf.js";
 import { planText } from "../../../src/report/plan/planText.js";
+import type { PlanResult } from "../../../src/results/plan.js";
 import { planOf } from "../ask.js";
 
 /** A pair with a life of so many hours, of whose takeovers so many per cent fail. */

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { check, solve } from "../../../src/index.js";
-import type { PlanResult } from "../../../src/planner/planResult.js";
 import { scenarioText } from "../../../src/report/plan/scenarioText.js";
+import type { PlanResult } from "../../../src/results/plan.js";
 import { planOf } from "../ask.js";
 
 /** A server that must lose no more than a quarter of an hour; a backup of two hours can be 26 hours old. */

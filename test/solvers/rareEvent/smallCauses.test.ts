@@ -1,9 +1,10 @@
 import { expect, it } from "vitest";
+import { YEAR } from "../../../src/input/units/time.js";
 import { masterKey } from "../../../src/kernel/random/streams.js";
 import { meanInterval } from "../../../src/kernel/statistics/means/mean.js";
 import { exactFigures } from "../../../src/metrics/exact.js";
 import { Acceleration } from "../../../src/solvers/rareEvent/accelerate.js";
-import { Column, YEAR } from "../../../src/solvers/simulation/observers/observation.js";
+import { Column } from "../../../src/solvers/simulation/observers/observation.js";
 import { designOf, observationOf } from "../../../src/study/answer.js";
 import { scenario } from "../../scenario/catalogue.js";
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { ARCHITECTURES } from "../../../src/architectures/registry.js";
 import { check, simulate, solve, stack } from "../../../src/index.js";
-import { YEAR } from "../../../src/input/units/duration.js";
+import { YEAR } from "../../../src/input/units/time.js";
 
 const MINUTE = 60;
 const BRIEFLY = { method: "crude", replications: 4, mttfEvents: 1 } as const;

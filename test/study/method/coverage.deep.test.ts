@@ -1,13 +1,13 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
 import { clusterModel } from "../../../src/cluster/model.js";
+import { YEAR } from "../../../src/input/units/time.js";
 import { exponential } from "../../../src/kernel/distributions/exponential.js";
 import { immediate } from "../../../src/kernel/distributions/immediate.js";
 import type { Law } from "../../../src/kernel/distributions/law.js";
 import type { Model } from "../../../src/kernel/model.js";
 import { exactFigures } from "../../../src/metrics/exact.js";
 import { simulatedFigures } from "../../../src/metrics/simulated.js";
-import { YEAR } from "../../../src/solvers/simulation/observers/observation.js";
 import { replicate } from "../../../src/study/method/replications.js";
 
 const HOUR = 3600;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { YEAR } from "../../../src/input/units/duration.js";
+import { YEAR } from "../../../src/input/units/time.js";
 import type { Result } from "../../../src/results/result.js";
 import { answer, designOf } from "../../../src/study/answer.js";
 import { DEFAULT_ASK } from "../../../src/study/method/ask.js";

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { YEAR } from "../../../src/input/units/duration.js";
+import { YEAR } from "../../../src/input/units/time.js";
 import { answer, designOf } from "../../../src/study/answer.js";
 import { compare } from "../../../src/study/compare/compare.js";
 import { DEFAULT_ASK } from "../../../src/study/method/ask.js";

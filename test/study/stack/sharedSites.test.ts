@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
+import { YEAR } from "../../../src/input/units/time.js";
 import { stackChart } from "../../../src/report/charts/stack.js";
-import { YEAR } from "../../../src/solvers/simulation/observers/observation.js";
 import { type Ask, DEFAULT_ASK } from "../../../src/study/method/ask.js";
 import { answerStack } from "../../../src/study/stack/stackAnswer.js";
 import { stackIn } from "./ask.js";

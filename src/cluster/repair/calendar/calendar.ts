@@ -1,3 +1,4 @@
+import { DAY } from "../../../input/units/time.js";
 import { deterministic } from "../../../kernel/distributions/deterministic.js";
 import { immediate } from "../../../kernel/distributions/immediate.js";
 import type { Law } from "../../../kernel/distributions/law.js";
@@ -9,7 +10,6 @@ import { keepsHours } from "../../node/fault.js";
 import { Role } from "../../vocabulary.js";
 import type { CalendarSpec } from "./calendarSection.js";
 
-const DAY = 86_400;
 /** Seconds by which crews go home later: what takes exactly the rest of their day is done on that day, however times are rounded. */
 const LAST_MOMENT = 0.01;
 

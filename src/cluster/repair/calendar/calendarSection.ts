@@ -1,6 +1,7 @@
 import { z } from "zod";
 import type { Finding } from "../../../input/diagnostics/problem.js";
 import { block, duration } from "../../../input/document/fields.js";
+import { DAY } from "../../../input/units/time.js";
 import { deterministic } from "../../../kernel/distributions/deterministic.js";
 import { isWeekly, type PricedDocument, type PriceProfile } from "../../demands/priceProfile.js";
 import { section } from "../../section.js";
@@ -19,7 +20,6 @@ export interface CalendarSpec {
   readonly prices?: PriceProfile;
 }
 
-const DAY = 86_400;
 const WEEKS_A_YEAR = 365.25 / 7;
 
 const schema = block({

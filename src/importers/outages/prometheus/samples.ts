@@ -1,4 +1,4 @@
-import { HOUR } from "../../../input/units/period.js";
+import { HOUR } from "../../../input/units/time.js";
 import type { Incident, Series, Span } from "../history.js";
 import { appendSpan } from "../spans.js";
 

@@ -1,4 +1,4 @@
-import { madeOnce } from "../../remembered.js";
+import { BoundedCache, getOrCompute } from "../../remembered.js";
 import { exp, expm1, log, log1p, polynomial } from "../maths.js";
 import { erfc, erfcScaled } from "./erf.js";
 import { lnGamma } from "./lnGamma.js";
@@ -272,7 +272,7 @@ export function studentTQuantile(p: number, df: number): number {
     const square = z * z;
     return z + (z * (square + 1) + (z * ((5 * square + 16) * square + 3)) / (24 * df)) / (4 * df);
   }
-  return studentTs([p, df], () => {
+  return getOrCompute(studentTs, JSON.stringify([p, df]), () => {
     const { x, y } = betaSplit(2 * Math.min(p, 1 - p), Math.abs(2 * p - 1), df / 2, 0.5);
     const t = Math.sqrt((df * y) / x);
     return p < 0.5 ? -t : t;
@@ -280,4 +280,4 @@ export function studentTQuantile(p: number, df: number): number {
 }
 
 /** Every figure of a sample asks for the same one. */
-const studentTs = madeOnce<number>();
+const studentTs = new BoundedCache<number>();

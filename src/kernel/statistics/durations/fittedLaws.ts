@@ -1,3 +1,4 @@
+import { bisect } from "../../math/bisection.js";
 import { exp, expm1, log } from "../../math/maths.js";
 import { logNormalSurvivalTail } from "../../math/special/distributions.js";
 import { lnGamma } from "../../math/special/lnGamma.js";
@@ -73,14 +74,11 @@ function weibullOf(shape: number, over: readonly number[], going: readonly numbe
 function shapeOf(over: readonly number[], going: readonly number[]): number {
   const all = [...over, ...going];
   const centre = sum(over) / over.length;
-  let [low, high] = [0.05, 25];
-  while (high - low > 1e-6) {
-    const shape = (low + high) / 2;
+  const isRising = (shape: number) => {
     const weights = all.map((y) => exp(shape * y));
-    if (1 / shape + centre > sum(weights.map((weight, i) => weight * all[i]!)) / sum(weights)) low = shape;
-    else high = shape;
-  }
-  return low;
+    return 1 / shape + centre > sum(weights.map((weight, i) => weight * all[i]!)) / sum(weights);
+  };
+  return bisect([0.05, 25], (shape) => !isRising(shape), { isNarrow: (a, b) => b - a <= 1e-6 }).low;
 }
 
 /** What is unfinished counts with what the law so far expects of it, until that settles (expectation-maximisation). */

@@ -1,3 +1,4 @@
+import { findFirstInteger } from "../../math/bisection.js";
 import { betaI } from "../../math/special/distributions.js";
 import { requireLevel } from "../interval.js";
 
@@ -34,12 +35,5 @@ export function quantileRank(n: number, q: number): number {
 
 /** The least k with P(Binomial(n, p) ≤ k) ≥ probability. */
 function binomialQuantile(probability: number, n: number, p: number): number {
-  let low = -1;
-  let high = n;
-  while (high - low > 1) {
-    const middle = (low + high) >> 1;
-    if (betaI(1 - p, n - middle, middle + 1) >= probability) high = middle;
-    else low = middle;
-  }
-  return high;
+  return findFirstInteger(-1, n, (k) => betaI(1 - p, n - k, k + 1) >= probability);
 }

@@ -2,6 +2,7 @@ import type { z } from "zod";
 import { findings } from "../../../input/diagnostics/findings.js";
 import type { Assumption } from "../../../input/presets/assumption.js";
 import { type Catalogue, type Preset, presetText } from "../../../input/presets/presets.js";
+import { getOrCompute } from "../../../kernel/remembered.js";
 import { type PLATFORMS, type Platform, platformNamed } from "../../registry.js";
 import { clientsSettings, type HasClients } from "../clients/clientsSettings.js";
 import { type SettingsInForce, settingsInForce, valueAt, withValue } from "./settingsInForce.js";
@@ -15,10 +16,8 @@ const read = new WeakMap<Catalogue, Map<Platform, object>>();
 
 /** The settings of a platform when nobody says: its presets. @throws Error naming those that are missing or mean nothing. */
 export function defaultsOf<Name extends Platform>(name: Name, catalogue: Catalogue): SettingsOf<Name> {
-  const known = read.get(catalogue) ?? new Map<Platform, object>();
-  read.set(catalogue, known);
-  if (!known.has(name)) known.set(name, presetSettings(name, catalogue));
-  return known.get(name) as SettingsOf<Name>;
+  const known = getOrCompute(read, catalogue, () => new Map<Platform, object>());
+  return getOrCompute(known, name, () => presetSettings(name, catalogue)) as SettingsOf<Name>;
 }
 
 function presetSettings(name: Platform, catalogue: Catalogue): object {

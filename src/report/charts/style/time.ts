@@ -1,7 +1,6 @@
-import { formatDuration, secondsIn, YEAR } from "../../../input/units/duration.js";
+import { formatDuration, secondsIn } from "../../../input/units/duration.js";
+import { DAY, HOUR, MINUTE, YEAR } from "../../../input/units/time.js";
 import type { Estimate } from "../../../results/result.js";
-
-const [MINUTE, HOUR, DAY] = [60, 3600, 86_400];
 
 /** Times that people know, each a few times the one before. */
 const KNOWN = [

@@ -1,6 +1,7 @@
 import type { CutTimeline, PartitionHandling } from "../../../cluster/membership/isolation/partitionHandling.js";
 import { immediate } from "../../../kernel/distributions/immediate.js";
 import type { Law } from "../../../kernel/distributions/law.js";
+import { findFirstInteger } from "../../../kernel/math/bisection.js";
 import { exp, expm1, log1p } from "../../../kernel/math/maths.js";
 import type { Model } from "../../../kernel/model.js";
 import { masterKey } from "../../../kernel/random/streams.js";
@@ -90,8 +91,7 @@ function findFirst(holds: (steps: number) => boolean, guesses: readonly number[]
     else below = steps;
   };
   for (const guess of guesses) for (const near of [guess, guess - 1]) probe(near);
-  while (first - below > 1) probe((below + first) >> 1);
-  return first;
+  return findFirstInteger(below, first, holds);
 }
 
 const decisionIn = ({ detected, noReturn }: Trial): number => Math.max(detected, noReturn);

@@ -1,5 +1,6 @@
+import { YEAR } from "../../../input/units/time.js";
 import type { int } from "../../../kernel/portable.js";
-import { Collected, Column, YEAR } from "../observers/observation.js";
+import { Collected, Column } from "../observers/observation.js";
 import type { Paths } from "../observers/paths.js";
 import { Batch } from "./batch.js";
 import type { Runner } from "./runner.js";

@@ -3,8 +3,6 @@ import { classNumber, DISRUPTION_CLASSES } from "../../../cluster/disruption/dis
 import { COUNTED_IMPACTS } from "../../../cluster/disruption/impact.js";
 import type { Account } from "./account.js";
 
-/** A year is 8 766 h, in seconds. */
-export const YEAR = 8766 * 3600;
 /** How long an outage may last that was never seen, where nothing is known of repairs, in seconds. */
 export const UNSEEN_OUTAGE = 3600;
 

@@ -1,7 +1,8 @@
 import { Impact } from "../../../cluster/disruption/impact.js";
 import { Mark } from "../../../cluster/vocabulary.js";
+import { YEAR } from "../../../input/units/time.js";
 import { type int, truncated } from "../../../kernel/portable.js";
-import { CLASSES, Collected, Column, IS_WITH_WHAT_KEPT_IT, NODE, YEAR } from "./observation.js";
+import { CLASSES, Collected, Column, IS_WITH_WHAT_KEPT_IT, NODE } from "./observation.js";
 
 // Constants of this module, not fields of another's object: the compiler then knows their values in the hot paths.
 const { FAULT, DETECTED, LOST, DECLARED, RESTORED, PLANNED, SPLIT, SITE_DECLARED, SITE_TAKEN, DISRUPTED, DATA_LOST } =

@@ -1,4 +1,5 @@
-import { type Charges, YEAR } from "./observation.js";
+import { YEAR } from "../../../input/units/time.js";
+import type { Charges } from "./observation.js";
 
 /** Downtime of each service in each whole period of the long run, a month or a year, for what is paid by the period. */
 export class Periods {

@@ -1,8 +1,9 @@
 import { PRICED_DOWN } from "../../../cluster/demands/priceProfile.js";
+import { YEAR } from "../../../input/units/time.js";
 import { type Model, SERVICE_DOWN } from "../../../kernel/model.js";
 import { shareOfTime } from "../../../kernel/statistics/shares/shareOfTime.js";
 import type { Account } from "./account.js";
-import { type Charges, YEAR } from "./observation.js";
+import type { Charges } from "./observation.js";
 
 /** How the price of downtime varies with the hour. */
 export interface HourlyPrice {

@@ -1,3 +1,4 @@
+import { bisect } from "../../../kernel/math/bisection.js";
 import { exp, expm1, log1p } from "../../../kernel/math/maths.js";
 
 /** How the work of a job is saved. Seconds. */
@@ -51,12 +52,6 @@ const HALVINGS = 200;
 export function optimum(stall: number, between: number): number {
   if (between === Number.POSITIVE_INFINITY) return between;
   const beyond = (x: number) => x + log1p(-x) + stall / between < 0;
-  let low = 0;
-  let high = 1;
-  for (let i = 0; i < HALVINGS && high - low > Number.EPSILON * high; i++) {
-    const middle = (low + high) / 2;
-    if (beyond(middle)) high = middle;
-    else low = middle;
-  }
-  return high * between;
+  const isNarrow = (low: number, high: number) => high - low <= Number.EPSILON * high;
+  return bisect([0, 1], beyond, { maxSteps: HALVINGS, isNarrow }).high * between;
 }

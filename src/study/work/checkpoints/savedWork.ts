@@ -1,4 +1,5 @@
 import type { CheckpointsSpec } from "../../../cluster/training/checkpointsSection.js";
+import { DAY } from "../../../input/units/time.js";
 import { DOWN, type Model } from "../../../kernel/model.js";
 import { complement, exactly, times } from "../../../kernel/statistics/estimates.js";
 import type { Interval } from "../../../kernel/statistics/interval.js";
@@ -17,8 +18,6 @@ const LOST = 2;
 const INTERRUPTIONS = 3;
 /** Of the seconds that the job runs and that are not lost: what a slow node cost all others. */
 const SLOW = 4;
-
-const DAY = 86_400;
 
 /**
  * The work that a job saves between interruptions. While it runs, checkpoints change nothing that matters to a node: how many there

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { questionOf } from "../../../../src/cli/question.js";
 import { clusterModel } from "../../../../src/cluster/model.js";
+import { YEAR } from "../../../../src/input/units/time.js";
 import { exponential } from "../../../../src/kernel/distributions/exponential.js";
 import { immediate } from "../../../../src/kernel/distributions/immediate.js";
 import { invertLaplace } from "../../../../src/kernel/math/invertLaplace.js";
@@ -9,7 +10,6 @@ import { levelVector } from "../../../../src/solvers/markov/stateSpace/chain.js"
 import { enumerate } from "../../../../src/solvers/markov/stateSpace/enumerate.js";
 import { steadyState } from "../../../../src/solvers/markov/steadyState/steadyState.js";
 import { occupation } from "../../../../src/solvers/markov/transient/occupation.js";
-import { YEAR } from "../../../../src/solvers/simulation/observers/observation.js";
 import { answer } from "../../../../src/study/answer.js";
 import { DEFAULT_ASK } from "../../../../src/study/method/ask.js";
 
