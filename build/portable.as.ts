@@ -1,4 +1,4 @@
-// `src/kernel/portable.ts` for WebAssembly, and the typed arrays of portable modules: bare memory behind its length.
+// `src/kernel/portable.ts` for WebAssembly. A typed array is raw memory, preceded by its length.
 
 export type int = i32;
 
@@ -27,7 +27,7 @@ export function upperHalf(x: f64): f64 {
 }
 
 /** Nothing is ever freed, so new memory holds zeros. */
-function allocated(length: i32, size: i32): usize {
+function allocate(length: i32, size: i32): usize {
   const at = heap.alloc(16 + usize(length) * size) + 16;
   store<i32>(at - 4, length);
   return at;
@@ -40,7 +40,7 @@ export class Numbers<T> {
 
   constructor(length: i32) {
     // biome-ignore lint/correctness/noConstructorReturn: its address is that of its first element.
-    return changetype<this>(allocated(length, sizeof<T>()));
+    return changetype<this>(allocate(length, sizeof<T>()));
   }
 
   get length(): i32 {
@@ -77,7 +77,7 @@ export function withRoom<T>(array: Numbers<T>, size: i32): Numbers<T> {
   return larger;
 }
 
-/** Bytes that are taken. */
+/** Returns the number of bytes allocated so far. */
 export function used(): usize {
   return heap.alloc(0);
 }

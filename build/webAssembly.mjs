@@ -1,47 +1,56 @@
-// Compiles the engine of simulations to WebAssembly, by AssemblyScript, from the same sources that also run as JavaScript.
+// Compiles the simulation engine to WebAssembly with AssemblyScript, from the same sources that also run as JavaScript.
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { posix, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
+import { assertFunctionsExist, assertNoIntegerDivision, PatchTracker } from "./guards.mjs";
 
 const ENTRY = "src/solvers/simulation/engine/entry.ts";
 const PORTABLE = "src/kernel/portable.ts";
 const OPTIONS = "--runtime stub --debug --noAssert --uncheckedBehavior always --memoryBase 1024 --initialMemory 128";
 
 /**
- * Node does not inline WebAssembly, and a call costs it some twenty instructions. So every function is written into those that call it, but
- * for these, named by the ends of their names, which are seldom called and would only be in the way of the others.
+ * Node does not inline WebAssembly, and a call costs about twenty instructions, so the build inlines every function except these.
+ * They are rarely called and would bloat the hot paths. Each pattern matches the end of a name, and `*` matches any text.
  */
-const SELDOM = `
+const NO_INLINE = `
   __alloc __realloc #push #indexOf withRoom* maths/scaled Stream#*Outside KeyedStreams#reseed Agenda#grow Agenda#insertFront
   Batch#counted Bins#open bins/refuse bins/addToLeast Timers#name Timers#leave Timers#endImmediate
   Runner#reset Runner#learn Runner#measured Runner#sampled Runner#aged Sums#finish Sums#follow Sums#goesOn Sums#account Sums#chargeYears
-  Paths*#violated Paths*#yearViolated Paths*#dataLost Paths*#heardSeldom`;
+  Paths*#violated Paths*#yearViolated Paths*#dataLost Paths*#heardSeldom`
+  .trim()
+  .split(/\s+/);
 
-const textOf = (file) => readFileSync(file, "utf8").replaceAll("\r", "");
+const readText = (file) => readFileSync(file, "utf8").replaceAll("\r", "");
 
-const portableFrom = (file) => `./${posix.relative(posix.dirname(file), PORTABLE).replace(/\.ts$/, "")}`;
+const relativePortablePath = (file) => `./${posix.relative(posix.dirname(file), PORTABLE).replace(/\.ts$/, "")}`;
 
-/** What AssemblyScript does not know of TypeScript, in words that it does. Lines keep their numbers. */
-const translated = (text) =>
-  text
-    .replaceAll(
-      /import (?:type )?(\{[^}]*\} from "[^"]*)\.js"/g,
-      (_, what) => `import ${what.replaceAll("type ", "")}"`,
-    )
-    .replaceAll(/const \{([^}]*)\} =(\s+)([\w.]+);/g, (_, names, space, of) => {
-      const each = names.replace(/,(\s*)$/, "$1").replaceAll(/\w+/g, (name) => `${name} = ${of}.${name}`);
-      return `const${each}${space};`;
-    })
-    .replaceAll(/^(export )?class /gm, "@unmanaged $&")
-    .replaceAll("export interface ", "@unmanaged export declare class ")
-    .replaceAll(/new (Int32|Float64)Array\(/g, (_, kind) => `new Numbers<${kind === "Int32" ? "i32" : "f64"}>(`)
-    .replace(/import \{(?=[^}]*\} from "[^"]*\/portable")/, "$& Numbers, Float64Array, Int32Array,");
+/** Rewrites of TypeScript that AssemblyScript does not support, as [pattern, replacement]. They preserve line numbers. */
+const REWRITES = {
+  imports: [
+    /import (?:type )?(\{[^}]*\} from "[^"]*)\.js"/g,
+    (_, clause) => `import ${clause.replaceAll("type ", "")}"`,
+  ],
+  destructuring: [
+    /const \{([^}]*)\} =(\s+)([\w.]+);/g,
+    (_, names, space, object) => {
+      const bindings = names.replace(/,(\s*)$/, "$1").replaceAll(/\w+/g, (name) => `${name} = ${object}.${name}`);
+      return `const${bindings}${space};`;
+    },
+  ],
+  classes: [/^(export )?class /gm, "@unmanaged $&"],
+  interfaces: ["export interface ", "@unmanaged export declare class "],
+  "typed arrays": [/new (Int32|Float64)Array\(/g, (_, kind) => `new Numbers<${kind === "Int32" ? "i32" : "f64"}>(`],
+  "typed array imports": [/import \{(?=[^}]*\} from "[^"]*\/portable")/g, "$& Numbers, Float64Array, Int32Array,"],
+};
 
-/** Of a module that is not portable: its numbers, tables of numbers and typed arrays, as they are once it has run. */
-async function constantsOf(file) {
+const toAssemblyScript = (source, patches) =>
+  Object.entries(REWRITES).reduce((text, [name, rewrite]) => patches.replace(name, text, ...rewrite), source);
+
+/** Runs a non-portable module and returns its exported numbers, objects of numbers and typed arrays as AssemblyScript constants. */
+async function extractConstants(file) {
   const exported = await import(pathToFileURL(resolve(file.replace(/^src/, "dist").replace(/ts$/, "js"))));
-  // A large whole number is a float, as its products would not fit an integer.
+  // Large integers become floats, because their products would overflow 32 bits.
   const number = (value) =>
     Number.isInteger(value) && Math.abs(value) < 1 << 16 ? value : `f64(${value.toExponential()})`;
   const constant = ([name, value]) => {
@@ -54,45 +63,50 @@ async function constantsOf(file) {
     if (value?.constructor !== Object) return "";
     return `export namespace ${name} { ${Object.entries(value).map(constant).join(" ")} }`;
   };
-  return [`import { Numbers } from "${portableFrom(file)}";`, ...Object.entries(exported).map(constant)].join("\n");
+  return [`import { Numbers } from "${relativePortablePath(file)}";`, ...Object.entries(exported).map(constant)].join(
+    "\n",
+  );
 }
 
-/** The sources of a module and of all that it imports, by file. */
-async function gathered(file, sources = new Map([[PORTABLE, textOf("build/portable.as.ts")]])) {
+/** Collects the AssemblyScript source of a module and its transitive imports, keyed by path. */
+async function collectSources(file, patches, sources = new Map([[PORTABLE, readText("build/portable.as.ts")]])) {
   if (sources.has(file)) return sources;
-  const text = textOf(file);
+  const text = readText(file);
   const imports = [...text.matchAll(/from "(\.[^"]*)\.js"/g)].map(([, path]) => posix.join(file, "..", `${path}.ts`));
   const isPortable = imports.includes(PORTABLE);
-  const source = isPortable ? translated(text) : await constantsOf(file);
-  sources.set(file, file === ENTRY ? `${source}export { used } from "${portableFrom(file)}";` : source);
-  for (const other of isPortable ? imports : []) await gathered(other, sources);
+  const source = isPortable ? toAssemblyScript(text, patches) : await extractConstants(file);
+  sources.set(file, file === ENTRY ? `${source}export { used } from "${relativePortablePath(file)}";` : source);
+  for (const other of isPortable ? imports : []) await collectSources(other, patches, sources);
   return sources;
 }
 
-async function compiled(sources) {
+async function compile(sources) {
   const { default: asc } = await import("assemblyscript/asc");
-  const written = [];
+  const outputs = [];
   const { error, stderr } = await asc.main([ENTRY, ...OPTIONS.split(" "), "--outFile", "engine.wasm"], {
     readFile: (name) => sources.get(name) ?? null,
-    writeFile: (_, contents) => void written.push(contents),
+    writeFile: (_, contents) => void outputs.push(contents),
   });
-  if (error) throw new Error(`a portable module (src/solvers/README.md) is no AssemblyScript:\n${stderr}`);
-  return written[0];
+  if (error) throw new Error(`a portable module (src/solvers/README.md) is not valid AssemblyScript:\n${stderr}`);
+  return outputs[0];
 }
 
-/** Functions keep their names, for profiles. */
-async function optimised(bytes) {
+/** Checks and optimizes the compiled module. Function names are kept for profiling. */
+async function optimize(bytes) {
   const { default: binaryen } = await import("assemblyscript/binaryen");
   const module = binaryen.readBinary(bytes);
   const { BulkMemory, BulkMemoryOpt, NontrappingFPToInt, SignExt, MutableGlobals } = binaryen.Features;
   module.setFeatures(BulkMemory | BulkMemoryOpt | NontrappingFPToInt | SignExt | MutableGlobals);
+  const wat = module.emitText();
+  assertFunctionsExist(wat, NO_INLINE);
+  assertNoIntegerDivision(wat);
   binaryen.setDebugInfo(true);
   binaryen.setOptimizeLevel(3);
   binaryen.setShrinkLevel(0);
   binaryen.setLowMemoryUnused(true);
   binaryen.setAlwaysInlineMaxSize(5000);
   binaryen.setAllowInliningFunctionsWithLoops(true);
-  for (const name of SELDOM.trim().split(/\s+/)) {
+  for (const name of NO_INLINE) {
     binaryen.setPassArgument("no-inline", `*${name}`);
     module.runPasses(["no-inline"]);
   }
@@ -101,13 +115,15 @@ async function optimised(bytes) {
   return module.emitBinary();
 }
 
-/** The module that holds the engine: the one in `file` while the sources are the same, as to compile them takes seconds. */
-export async function engineModule(file) {
-  const sources = await gathered(ENTRY);
+/** Returns a JavaScript module that exports the engine in base64. Compiling takes seconds, so `file` is reused if it is up to date. */
+export async function buildEngineModule(file) {
+  const patches = new PatchTracker(Object.keys(REWRITES));
+  const sources = await collectSources(ENTRY, patches);
+  patches.assertAllMatched("build/webAssembly.mjs");
   const hash = createHash("sha256")
-    .update([...sources.values(), textOf(import.meta.filename)].join(""))
+    .update([...sources.values(), readText(import.meta.filename), readText("build/guards.mjs")].join(""))
     .digest("hex");
-  if (existsSync(file) && textOf(file).includes(hash)) return textOf(file);
-  const bytes = await optimised(await compiled(sources));
-  return `// Of the sources ${hash}.\nexport const COMPILED = "${Buffer.from(bytes).toString("base64")}";\n`;
+  if (existsSync(file) && readText(file).includes(hash)) return readText(file);
+  const bytes = await optimize(await compile(sources));
+  return `// Source hash: ${hash}.\nexport const COMPILED = "${Buffer.from(bytes).toString("base64")}";\n`;
 }

@@ -60,8 +60,8 @@ class Compiled implements Engine {
       "Accounts#areOpen": () => this.books.areOpen(),
       abort: (message: number) => this.abort(message),
     };
-    // Imports are named by the file that declares them.
-    const files = { runner: imports, paths: imports, sums: imports, env: imports };
+    // AssemblyScript groups imports by the file that declares them. Offer all of them under any file name.
+    const files = new Proxy({}, { get: () => imports });
     this.calls = new WebAssembly.Instance(module, files).exports as Compiled["calls"];
   }
 
@@ -128,7 +128,9 @@ export function engineFor(bytes: number): Engine {
     module ??= new WebAssembly.Module(bytesOf(atob(COMPILED)));
     if (!newest || newest.calls.used() > FULL) newest = new Compiled(module);
     return newest;
-  } catch {
+  } catch (error) {
+    // A missing import is a bug in this file, which falling back to JavaScript would hide.
+    if (error instanceof Error && error.name === "LinkError") throw error;
     isRefused = true;
     return scripted;
   }

@@ -1,0 +1,102 @@
+// Bundles the command line and the worker scripts into `dist/bin/`.
+import { spawnSync } from "node:child_process";
+import { readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { listFiles, writeAtomically } from "./files.mjs";
+import { PatchTracker } from "./guards.mjs";
+
+/** Packages needed only for charts and interactive prompts, which are not bundled. */
+const EXTERNAL = /^(vega|vega-lite|@resvg\/resvg-js|@clack\/prompts)$/;
+
+const COMMAND = "dist/bin/hasim.js";
+const LICENSES = "dist/bin/LICENSES.txt";
+
+/** Bundles the command line and its dependencies, which cuts the start-up time to a third, and fills the code cache. */
+export async function buildCli() {
+  const [{ rolldown }, { default: licenses }] = await Promise.all([
+    import("rolldown"),
+    import("rollup-plugin-license"),
+  ]);
+  // Yargs uses import.meta only to load configuration files, and hasim has none.
+  const checks = { emptyImportMeta: false, pluginTimings: false };
+  const patches = new PatchTracker(["yargs alias", "lazy regexes", "lazy segmenter", "dynamic imports", "zod jitless"]);
+  const plugins = [licenses({ thirdParty: { output: LICENSES } }), createStartupPlugin(patches)];
+  const input = ["dist/cli/hasim.js", ...listFiles("dist/parallel/scripts").filter((file) => file.endsWith(".js"))];
+  const bundle = await rolldown({ input, platform: "node", external: EXTERNAL, plugins, checks });
+  const names = { entryFileNames: "[name]-[hash].cjs", chunkFileNames: "[name]-[hash].cjs" };
+  const { output } = await bundle.generate({ dir: "dist/bin", format: "cjs", strict: true, comments: false, ...names });
+  await bundle.close();
+  patches.assertAllMatched("build/cli.mjs");
+  const texts = [
+    ["compiled.js", readFileSync("dist/cli/compiled.js", "utf8")],
+    ...output.map(({ fileName, code }) => [fileName, escapeNonAscii(code)]),
+    ...output.filter(({ isEntry }) => isEntry).map(({ name, fileName }) => [`${name}.js`, createLauncher(fileName)]),
+  ];
+  const files = new Map(texts.map(([name, text]) => [join("dist/bin", name), text]));
+  for (const [file, text] of files) writeAtomically(file, text, file === join(COMMAND) ? 0o755 : 0o644);
+  const isStale = (file) => /\.(c?js|cache)$/.test(file) && !files.has(file.replace(/(?<=\.cjs)\..*/, ""));
+  for (const file of listFiles("dist/bin").filter(isStale)) rmSync(file, { force: true });
+  // If the warm-up fails, the command still works, but starts more slowly.
+  const { status } = spawnSync(process.execPath, ["--input-type=module", "--eval", WARM_UP_SCRIPT], {
+    stdio: "ignore",
+  });
+  if (status !== 0) process.stderr.write("build/cli.mjs: the warm-up run failed, so the code cache is incomplete\n");
+}
+
+/** ASCII source needs no decoding and half the memory. `String.raw` templates are skipped, because escapes would change their value. */
+const escapeNonAscii = (code) =>
+  code.replaceAll(/String\.raw`[^`]*`|[^\0-\x7f]/g, (match) =>
+    match.length > 1 ? match : `\\u${match.charCodeAt(0).toString(16).padStart(4, "0")}`,
+  );
+
+const createLauncher = (file) => `#!/usr/bin/env node
+import { join } from "node:path";
+import { load } from "./compiled.js";
+load(join(import.meta.dirname, "${file}"));
+`;
+
+/** Runs one short simulation and saves V8's code cache. */
+const WARM_UP_SCRIPT = `
+  import { keepCompiled } from "./dist/bin/compiled.js";
+  process.on("exit", keepCompiled);
+  process.argv.push(..."hasim run scenarios/five-services-one-spare.yaml --nodes 6 --max-events 50000 --workers 1".split(" "));
+  await import("./${COMMAND}");`;
+
+/** Creates the plugin that patches the bundle for a faster start-up. */
+const createStartupPlugin = (patches) => ({
+  name: "fast start-up",
+  // Yargs measures its help text on every start. Use its own copy of string-width everywhere, which has a fast path for ASCII.
+  resolveId: {
+    filter: { id: /^string-width$/ },
+    handler(name, importer) {
+      if (!/cliui|wrap-ansi/.test(importer)) return null;
+      patches.markMatched("yargs alias");
+      return this.resolve(name, fileURLToPath(import.meta.resolve("yargs")));
+    },
+  },
+  // Defer loading the Unicode tables of string-width until it meets a non-ASCII character.
+  transform: {
+    filter: { id: /string-width/ },
+    handler(code) {
+      const regexNames = [...code.matchAll(/const (\w+) = \/.*\/v;/g)].map(([, name]) => name);
+      const withCalls = regexNames.reduce(
+        (text, name) => text.replaceAll(RegExp(`(?<!const )\\b${name}\\b`, "g"), "$&()"),
+        code,
+      );
+      const lazy = patches.replace("lazy regexes", withCalls, /(const \w+ =) (\/.*\/v;)/g, "$1 () => $2");
+      return patches.replace(
+        "lazy segmenter",
+        lazy,
+        "new Intl.Segmenter()",
+        "{ segment: (text) => new Intl.Segmenter().segment(text) }",
+      );
+    },
+  },
+  renderChunk(code) {
+    // A script loaded from the code cache cannot call import(), so the loader passes it a replacement.
+    const loadable = patches.replace("dynamic imports", code, /\bimport\((?=")/g, "importPackage(");
+    // Compiling a schema that is used once or twice costs more than it saves.
+    return patches.replace("zod jitless", loadable, "globalConfig.jitless", "true");
+  },
+});

@@ -1,0 +1,84 @@
+// Builds the web page as one self-contained HTML file.
+import { createHash } from "node:crypto";
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { writeAtomically } from "./files.mjs";
+import { PatchTracker } from "./guards.mjs";
+
+const PACKAGE_FOLDER = /^[^?]*node_modules\/(?:@[^/]+\/)?[^/]+/;
+
+/** Bundles a classic browser script with the presets inlined. Adds the folders of the bundled packages to `packages`. */
+async function bundleScript(input, packages, patches) {
+  const { rolldown } = await import("rolldown");
+  const replaceModule = (name, id, code) => ({
+    name,
+    load: {
+      filter: { id },
+      handler() {
+        patches.markMatched(name);
+        return code;
+      },
+    },
+  });
+  const presetsModule = `
+    const catalogue = { presets: new Map(${readFileSync("dist/presets.json", "utf8")}.map((one) => [one.id, one])) };
+    export const loadCatalogue = () => catalogue;`;
+  const plugins = [
+    replaceModule("presets", /api.catalogue\.js$/, presetsModule),
+    // The page's Content Security Policy forbids compiling code.
+    replaceModule("no WebAssembly", /engine.compiled\.js$/, 'export const COMPILED = "";'),
+    // Only `hasim schema` needs the descriptions of keys.
+    {
+      name: "no schema descriptions",
+      transform: {
+        filter: { id: { exclude: /node_modules/ } },
+        handler: (code) =>
+          patches.replace("no schema descriptions", code, /\.describe\(\s*"(?:[^"\\]|\\.)*"\s*\)/g, '.describe("")'),
+      },
+    },
+  ];
+  const bundle = await rolldown({ input, platform: "browser", plugins, checks: { pluginTimings: false } });
+  const [{ code, moduleIds }] = (await bundle.generate({ format: "iife", minify: true })).output;
+  await bundle.close();
+  for (const folder of moduleIds.flatMap((id) => PACKAGE_FOLDER.exec(id.replaceAll("\\", "/")) ?? []))
+    packages.add(folder);
+  return code;
+}
+
+/** Reads a package's license file or, if it has none, the end of its README. */
+function readLicense(folder) {
+  const file = readdirSync(folder).find((name) => /^licen[cs]e/i.test(name));
+  const text = readFileSync(join(folder, file ?? "README.md"), "utf8");
+  return file ? text : text.slice(text.lastIndexOf("Copyright"));
+}
+
+/** Writes the page without a scenario, by filling the placeholders of `src/web/hasim.html`. */
+export async function buildPage() {
+  const patches = new PatchTracker(["presets", "no WebAssembly", "no schema descriptions"]);
+  const packages = new Set();
+  const [view, engine] = await Promise.all(
+    ["dist/web/main.js", "dist/web/engine/worker.js"].map((input) => bundleScript(input, packages, patches)),
+  );
+  patches.assertAllMatched("build/page.mjs");
+  const style = readFileSync("src/web/page.css", "utf8").replace(/\s+/g, " ");
+  const hash = (text) => `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
+  const licences = [...packages]
+    .sort()
+    .map((folder) => `${folder.split("node_modules/").at(-1)}\n${readLicense(folder)}`);
+  const values = {
+    view,
+    viewHash: hash(view),
+    style,
+    styleHash: hash(style),
+    engine: JSON.stringify(engine).replace(/<(?=[/!])/g, "\\u003c"),
+    licences: [`hasim\n${readLicense(".")}`, ...licences].join("\n"),
+  };
+  const placeholders = new PatchTracker(Object.keys(values));
+  const html = readFileSync("src/web/hasim.html", "utf8").replace(/\{\{(\w+)\}\}/g, (placeholder, name) => {
+    if (!(name in values)) throw new Error(`build/page.mjs has no value for the placeholder ${placeholder}`);
+    placeholders.markMatched(name);
+    return values[name];
+  });
+  placeholders.assertAllMatched("build/page.mjs");
+  writeAtomically("dist/page/hasim.html", html);
+}
