@@ -1,11 +1,11 @@
-// Checks the answer an installed hasim gave for `run --arch n+1 --nodes 6 --json`.
+// Checks the output of an installed hasim for `run --arch n+1 --nodes 6 --json`.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 
-const answer = JSON.parse(readFileSync(process.argv[2], "utf8"));
-assert.equal(answer.architecture, "n+1");
-assert.equal(answer.nodes, 6);
-assert.ok(answer.availability.low <= answer.availability.mean && answer.availability.mean <= answer.availability.high);
-assert.ok(answer.availability.mean > 0.9 && answer.availability.mean < 1, "an availability that makes sense");
-assert.ok(answer.downtimePerYear.mean > 0 && answer.seed.length > 0);
-console.log(`availability ${answer.availability.mean}, seed ${answer.seed}`);
+const result = JSON.parse(readFileSync(process.argv[2], "utf8"));
+assert.equal(result.architecture, "n+1");
+assert.equal(result.nodes, 6);
+assert.ok(result.availability.low <= result.availability.mean && result.availability.mean <= result.availability.high);
+assert.ok(result.availability.mean > 0.9 && result.availability.mean < 1, "the availability is plausible");
+assert.ok(result.downtimePerYear.mean > 0 && result.seed.length > 0);
+console.log(`availability ${result.availability.mean}, seed ${result.seed}`);

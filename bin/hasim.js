@@ -1,6 +1,6 @@
 #!/usr/bin/env node
-// The command is built when hasim is installed. It is here in any case, to say so where that was left out.
-// To import the module would load all that it offers.
+// The command is built during installation. This launcher always exists, so that it can explain when the build was skipped.
+// Importing node:fs would load all of its exports, including streams, and slow the start.
 const { existsSync } = process.getBuiltinModule("node:fs");
 
 const built = new URL("../dist/bin/hasim.js", import.meta.url);

@@ -1,4 +1,4 @@
-// Writes the tables of these pages that follow from the program: `npm run docs`; with --check it fails where one is out of date.
+// Generates the tables in these pages from the program: `npm run docs`. With --check it fails if one is out of date.
 
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -11,80 +11,84 @@ import { OWN } from "../dist/metrics/own.js";
 import { VARIED } from "../dist/planner/varied.js";
 
 const here = new URL(".", import.meta.url);
-const hasim = (...words) =>
-  execFileSync(process.execPath, [new URL("../dist/bin/hasim.js", here).pathname, ...words], { encoding: "utf8" });
+const hasim = (...args) =>
+  execFileSync(process.execPath, [new URL("../dist/bin/hasim.js", here).pathname, ...args], { encoding: "utf8" });
 const schema = JSON.parse(hasim("schema"));
 
-/** One line of a table: a bar would end the cell. */
+/** Formats a Markdown table row, escaping the pipes in its cells. */
 const row = (...cells) => `| ${cells.map((cell) => String(cell).replaceAll("|", "\\|")).join(" | ")} |`;
 const table = (heads, rows) =>
   [row(...heads), `|${"---|".repeat(heads.length)}`, ...rows.map((one) => row(...one))].join("\n");
 
-/** A part of the schema with what it refers to in its place; its own words win. */
-function resolved(part) {
-  if (part.$ref === undefined) return part;
-  const { $ref, ...own } = part;
-  return { ...resolved(schema.$defs[$ref.split("/").pop()]), ...own };
+/** Resolves a schema's `$ref`. The schema's own keywords override those of the target. */
+function resolveRef(subschema) {
+  if (subschema.$ref === undefined) return subschema;
+  const { $ref, ...own } = subschema;
+  return { ...resolveRef(schema.$defs[$ref.split("/").pop()]), ...own };
 }
 
-/** Laws may stand wherever time passes, and have a table of their own. */
-const LAWS = ["law", "life", "lasting", "lawKind", "detection"];
-const isLaw = ({ $ref = "" }) => LAWS.includes($ref.split("/").pop());
+/** The schema definitions of distributions, which are accepted for any duration and have their own table. */
+const DISTRIBUTION_DEFS = ["law", "life", "lasting", "lawKind", "detection"];
+const isDistribution = ({ $ref = "" }) => DISTRIBUTION_DEFS.includes($ref.split("/").pop());
 
-/** The forms that a value may have, laws left out. */
-function forms(part) {
-  if (isLaw(part)) return [];
-  const whole = resolved(part);
+/** Lists the alternatives of a schema, except distributions. */
+function listAlternatives(subschema) {
+  if (isDistribution(subschema)) return [];
+  const whole = resolveRef(subschema);
   const several = whole.anyOf ?? whole.oneOf;
-  return several === undefined ? [whole] : several.flatMap(forms);
+  return several === undefined ? [whole] : several.flatMap(listAlternatives);
 }
 
-/** The blocks in a value: itself, one of its forms, or the items of its list. */
-function blocks(part) {
-  return forms(part).flatMap((form) => {
-    if (form.type === "array") return blocks(form.items ?? {});
+/** Lists the object schemas among a schema's alternatives and array items. */
+function listObjects(subschema) {
+  return listAlternatives(subschema).flatMap((form) => {
+    if (form.type === "array") return listObjects(form.items ?? {});
     return form.properties === undefined ? [] : [form];
   });
 }
 
-const words = (part) => forms(part).flatMap((form) => form.enum ?? (form.const === undefined ? [] : [form.const]));
+const listEnumValues = (subschema) =>
+  listAlternatives(subschema).flatMap((form) => form.enum ?? (form.const === undefined ? [] : [form.const]));
 
-/** What a field means, and the words it may be. */
-function told(part) {
-  const known = words(part).map((word) => `\`${word}\``);
-  return [resolved(part).description ?? "", known.length > 0 && `One of ${known.join(", ")}.`]
+/** Returns a field's description and its allowed values. */
+function describeField(subschema) {
+  const known = listEnumValues(subschema).map((word) => `\`${word}\``);
+  return [resolveRef(subschema).description ?? "", known.length > 0 && `One of ${known.join(", ")}.`]
     .filter(Boolean)
     .join(" ");
 }
 
-const keysOf = (part) =>
-  blocks(part)
+const joinKeys = (subschema) =>
+  listObjects(subschema)
     .flatMap((block) => Object.keys(block.properties))
     .join();
 
-/** Does the same block stand at the top level, and is told there? */
-const isTold = (name, part) => keysOf(part) !== "" && keysOf(part) === keysOf(schema.properties[name] ?? {});
+/** Whether the same object is also a top-level key, and so is documented there. */
+const isTopLevelDuplicate = (name, subschema) =>
+  joinKeys(subschema) !== "" && joinKeys(subschema) === joinKeys(schema.properties[name] ?? {});
 
-/** The fields of a value, those of blocks in it behind a point. */
-function fields(part, path = "", seen = []) {
-  return blocks(part).flatMap((block) =>
+/** Returns a table row for each field of a schema, with dotted paths for nested fields. */
+function listFieldRows(subschema, path = "", seen = []) {
+  return listObjects(subschema).flatMap((block) =>
     Object.entries(block.properties).flatMap(([name, value]) => {
       const id = value.$ref ?? value.items?.$ref;
-      if (isTold(name, value))
+      if (isTopLevelDuplicate(name, value))
         return [[`\`${path}${name}\``, `As [${name}](#${name.toLowerCase()}) at the top level.`]];
-      const own = [`\`${path}${name}\``, told(value)];
-      return id !== undefined && seen.includes(id) ? [own] : [own, ...fields(value, `${path}${name}.`, [...seen, id])];
+      const own = [`\`${path}${name}\``, describeField(value)];
+      return id !== undefined && seen.includes(id)
+        ? [own]
+        : [own, ...listFieldRows(value, `${path}${name}.`, [...seen, id])];
     }),
   );
 }
 
-/** Keys with fields of their own; platforms have a page. */
+/** Top-level keys that have nested fields. Platforms have their own page. */
 const sections = Object.entries(schema.properties).filter(
-  ([name, part]) => name !== "platform" && name !== "drill" && blocks(part).length > 0,
+  ([name, subschema]) => name !== "platform" && name !== "drill" && listObjects(subschema).length > 0,
 );
 
-/** Whether a node with a bad disk loses its place. */
-function outcome({ as, steps = [], source }) {
+/** Says whether a node with a disk fault is replaced. */
+function describeDiskOutcome({ as, steps = [], source }) {
   const moves = as !== undefined || steps.some(({ ends, keeps }) => ["restored", "both"].includes(ends) && !keeps);
   return `${moves ? "replaced" : "stays"}${source ? "" : " (assumed)"}`;
 }
@@ -93,17 +97,22 @@ const tables = {
   keys: () =>
     table(
       ["key", "what it says"],
-      Object.entries(schema.properties).map(([name, part]) => [
+      Object.entries(schema.properties).map(([name, subschema]) => [
         sections.some(([known]) => known === name) ? `[\`${name}\`](#${name.toLowerCase()})` : `\`${name}\``,
-        resolved(part).description ?? "",
+        resolveRef(subschema).description ?? "",
       ]),
     ),
   sections: () =>
-    sections.map(([name, part]) => `### ${name}\n\n${table(["field", "what it says"], fields(part))}`).join("\n\n"),
+    sections
+      .map(([name, subschema]) => `### ${name}\n\n${table(["field", "what it says"], listFieldRows(subschema))}`)
+      .join("\n\n"),
   laws: () =>
     table(
       ["law", "what it is for"],
-      Object.entries(resolved({ $ref: "lawKind" }).properties ?? {}).map(([name, part]) => [`\`${name}\``, told(part)]),
+      Object.entries(resolveRef({ $ref: "lawKind" }).properties ?? {}).map(([name, subschema]) => [
+        `\`${name}\``,
+        describeField(subschema),
+      ]),
     ),
   architectures: () =>
     table(
@@ -146,7 +155,7 @@ const tables = {
       ["`--platform`", "`diskFull`", "`diskSlow`", "`diskLoss`"],
       Object.entries(PLATFORMS).map(([name, { disk, defaults }]) => {
         const { diskFull, diskSlow, diskLoss } = disk(defaults);
-        return [`\`${name}\``, ...[diskFull, diskSlow, diskLoss].map(outcome)];
+        return [`\`${name}\``, ...[diskFull, diskSlow, diskLoss].map(describeDiskOutcome)];
       }),
     ),
   platforms: () =>
@@ -168,7 +177,7 @@ for (const name of readdirSync(here).filter((file) => file.endsWith(".md"))) {
   const text = readFileSync(file, "utf8");
   const fresh = text.replace(
     /(<!-- table: (\w+) -->\n)[\s\S]*?(<!-- end -->)/g,
-    (_, begin, of, end) => `${begin}${tables[of]()}\n${end}`,
+    (_, begin, tableName, end) => `${begin}${tables[tableName]()}\n${end}`,
   );
   if (fresh === text) continue;
   stale.push(name);

@@ -1,4 +1,4 @@
-// The top of a page as a picture, taken by the system's Chromium: npm run screenshot -- PAGE.html PICTURE.png
+// Takes a screenshot of the top of a page with the system's Chromium: npm run screenshot -- PAGE.html PICTURE.png
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { chromium } from "playwright-core";
