@@ -9,14 +9,16 @@ export const zeros = (length: number): Complex => ({ re: new Float64Array(length
 /** The product of an n × n matrix, row by row, and one of n rows and `columns` columns: a vector has one. */
 export function product(a: Complex, b: Complex, n: number, columns: number): Complex {
   const c = zeros(n * columns);
+  const { re: bRe, im: bIm } = b;
+  const { re: cRe, im: cIm } = c;
   for (let i = 0; i < n; i++) {
     for (let k = 0; k < n; k++) {
-      const [re, im] = [a.re[i * n + k]!, a.im[i * n + k]!];
+      const re = a.re[i * n + k]!;
+      const im = a.im[i * n + k]!;
       if (re === 0 && im === 0) continue;
-      for (let j = 0; j < columns; j++) {
-        const [x, y] = [b.re[k * columns + j]!, b.im[k * columns + j]!];
-        c.re[i * columns + j]! += re * x - im * y;
-        c.im[i * columns + j]! += re * y + im * x;
+      for (let from = k * columns, to = i * columns, end = from + columns; from < end; from++, to++) {
+        cRe[to]! += re * bRe[from]! - im * bIm[from]!;
+        cIm[to]! += re * bIm[from]! + im * bRe[from]!;
       }
     }
   }
