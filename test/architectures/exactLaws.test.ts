@@ -129,7 +129,7 @@ const laws = (share: number) => (architecture: Architecture) => {
       // Sites are lost seldom and for long: it takes more until intervals by Student's t hold.
       const [hours, replications] = draft.sites ? [20_000, 100] : [5_000, 40];
       const horizon = hours * HOUR;
-      const exact = exactFigures(model, horizon);
+      const exact = exactFigures(model, 1, { insight: false });
       const observation = { warmup: FORGOTTEN, horizon, rto: HOUR, rtoFrom: "disruption" } as const;
       const plan = { seed: "agreement", replications, precision: 1, maxEvents: Infinity, level: 0.999 };
       const simulated = simulatedFigures(model, replicate(model, observation, plan), null, 0.999);

@@ -1,7 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { simulate, solve } from "../../src/index.js";
 import { designOf } from "../../src/study/answer.js";
-import { answered } from "../scenario/answered.js";
+import { evaluateLongRun } from "../scenario/answered.js";
 import { problems, scenario } from "../scenario/catalogue.js";
 import { solvedLevels } from "../solvers/solvedLevels.js";
 
@@ -111,8 +110,8 @@ coverage: 100%
 crews: unlimited
 horizon: 1y
 `;
-    const { low, high } = answered(text, { method: "crude", level: 0.999, maxEvents: 1e6 }).outagesPerYear;
-    const exact = answered(text, { method: "exact" }).outagesPerYear.mean!;
+    const { low, high } = evaluateLongRun(text, { method: "crude", level: 0.999, maxEvents: 1e6 }).outagesPerYear;
+    const exact = evaluateLongRun(text, { method: "exact" }).outagesPerYear.mean!;
     expect(low).toBeLessThan(exact);
     expect(high).toBeGreaterThan(exact);
     expect(high - low).toBeLessThan(exact / 2);
@@ -128,8 +127,8 @@ node: {failures: {hardware: {life: {exponential: 20y}, repair: {exponential: 6h}
 detection: {exponential: 10s}
 takeover: {exponential: 2min}
 coverage: 100%`;
-    const exact = solve(text).unavailability.mean!;
-    const { method, unavailability } = simulate(text, {}, { method: "accelerated", level: 0.999 });
+    const exact = evaluateLongRun(text, { method: "exact" }).unavailability.mean!;
+    const { method, unavailability } = evaluateLongRun(text, { method: "accelerated", level: 0.999 });
     expect(method).toBe("crude");
     expect(unavailability.low).toBeLessThan(exact);
     expect(unavailability.high).toBeGreaterThan(exact);

@@ -17,7 +17,14 @@ const CLUSTERS = 20;
 const PLATFORMS = ["kubernetes", "vsphere", "patroni", "aws-alb", "pacemaker", "etcd", "sentinel"];
 const FIGURES = ["unavailability", "outagesPerYear", "degraded"] as const;
 /** One interval in 100 000 misses: with other seeds, one run of these tests in a thousand would fail by chance. */
-const ASK = { ...DEFAULT_ASK, level: 0.99999, precision: 0.01, maxEvents: 2e5, mttfEvents: 0 };
+const ASK = {
+  ...DEFAULT_ASK,
+  level: 0.99999,
+  precision: 0.01,
+  maxEvents: 2e5,
+  mttfEvents: 0,
+  exact: { insight: false },
+};
 
 type Answer = Pick<Figures, (typeof FIGURES)[number]>;
 interface Cluster {
@@ -29,7 +36,9 @@ const simulated = ({ scenario, design }: Cluster): Answer => answer(scenario, de
 
 /** null: its chain is too large, or not its own. */
 const solved = ({ scenario, design }: Cluster): Answer | null =>
-  isSolvable(design.model, scenario.seed, ASK) ? answer(scenario, design, { ...ASK, method: "exact" }) : null;
+  isSolvable(design.model, scenario.seed, ASK)
+    ? answer({ ...scenario, horizon: 1 }, design, { ...ASK, method: "exact" })
+    : null;
 
 /** Also where outages are so frequent that users get an ordinary simulation; null: it is refused, or has other doubts. */
 function accelerated({ scenario, design }: Cluster): Answer | null {

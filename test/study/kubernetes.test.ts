@@ -4,14 +4,13 @@ import type { Result } from "../../src/results/result.js";
 import { levelVector } from "../../src/solvers/markov/stateSpace/chain.js";
 import { enumerate } from "../../src/solvers/markov/stateSpace/enumerate.js";
 import { longRunMean, steadyState } from "../../src/solvers/markov/steadyState/steadyState.js";
-import { answer, designOf } from "../../src/study/answer.js";
+import { answer } from "../../src/study/answer.js";
 import { DEFAULT_ASK } from "../../src/study/method/ask.js";
+import { evaluateLongRun } from "../scenario/answered.js";
 import { scenario } from "../scenario/catalogue.js";
 
 function simulated(text: string, replications = 40): Result {
-  const found = designOf(scenario(text));
-  if ("complaints" in found) throw new Error(JSON.stringify(found.complaints));
-  return answer(found.scenario, found.design, { ...DEFAULT_ASK, method: "crude", replications });
+  return evaluateLongRun(text, { method: "crude", replications });
 }
 
 const pod = (workload: string, more = "") => `architecture: active-passive

@@ -1,8 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { Result } from "../../src/results/result.js";
-import { answer, designOf } from "../../src/study/answer.js";
-import { DEFAULT_ASK } from "../../src/study/method/ask.js";
-import { scenario } from "../scenario/catalogue.js";
+import { evaluateLongRun } from "../scenario/answered.js";
 
 /** Three nodes that never fail by themselves, and one thing that runs on one of them. */
 const NODES = `architecture: orchestrated
@@ -29,9 +27,7 @@ const CAUSES = {
 const KUBERNETES = "{name: kubernetes, settings: {startFrom: 10s, startTo: 30s}}";
 
 function answered(text: string, method: "crude" | "exact" = "crude"): Result {
-  const found = designOf(scenario(text));
-  if ("complaints" in found) throw new Error(JSON.stringify(found.complaints));
-  return answer(found.scenario, found.design, { ...DEFAULT_ASK, method, replications: 60, level: 0.999 });
+  return evaluateLongRun(text, { method, replications: 60, level: 0.999 });
 }
 
 /** The laws of an outage are symmetric here, so that half of all last longer than their mean. */

@@ -5,7 +5,7 @@ import { masterKey } from "../../src/kernel/random/streams.js";
 import { Simulation } from "../../src/solvers/simulation/simulation.js";
 import { playExperiment } from "../../src/study/drill/experiment.js";
 import { design } from "../platforms/cuts.js";
-import { answered } from "../scenario/answered.js";
+import { evaluateLongRun } from "../scenario/answered.js";
 
 const NEVER_FAILS = { failures: { hardware: { life: "10000y", repair: "8h" } } };
 const cut = (more = {}) => ({ at: "1min", kind: "partition", target: "primary", for: "10min", ...more });
@@ -17,13 +17,12 @@ function drill(platform, fault, more = {}) {
 }
 
 const run = (document, how = {}) =>
-  answered(
+  evaluateLongRun(
     JSON.stringify({ architecture: "active-passive", nodes: 3, node: NEVER_FAILS, coverage: "100%", ...document }),
     {
       method: "crude",
       replications: 200,
       level: 0.999,
-      mttfEvents: 1000,
       ...how,
     },
   );

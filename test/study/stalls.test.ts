@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { YEAR } from "../../src/input/units/time.js";
 import { onPlatform } from "../../src/study/onPlatform.js";
 import { hasim } from "../cli/hasim.js";
-import { answered } from "../scenario/answered.js";
+import { evaluateLongRun } from "../scenario/answered.js";
 import { problems, scenario } from "../scenario/catalogue.js";
 
 const WEEK = 7 * 86_400;
@@ -10,7 +10,7 @@ const PAIR = "architecture: active-passive\nnode: {failures: {os: {life: 1000000
 
 /** Over some 20,900 stalls, whose cost has a coefficient of variation of 1.5 at most; four standard errors. */
 function expectCostOfAStall(text: string, seconds: number): void {
-  const { perService } = answered(text, { method: "crude", replications: 40, mttfEvents: 100 });
+  const { perService } = evaluateLongRun(text, { method: "crude", replications: 40, mttfEvents: 100 });
   const each = (perService.downtimePerYear.mean! * WEEK) / YEAR;
   expect(Math.abs(each / seconds - 1)).toBeLessThan(4 * Math.sqrt((1 + 1.5 ** 2) / 20_900));
 }
@@ -40,7 +40,10 @@ platform: {name: keepalived, settings: {advert: ${advert}s}}`;
 
   it("cost a lone server their length, solved", () => {
     const text = `${PAIR.replace("active-passive", "single")}\nstalls: {lasts: {exponential: 5s}, every: 7d}`;
-    expect(answered(text, { method: "exact" }).perService.downtimePerYear.mean).toBeCloseTo((5 * YEAR) / (WEEK + 5), 2);
+    expect(evaluateLongRun(text, { method: "exact" }).perService.downtimePerYear.mean).toBeCloseTo(
+      (5 * YEAR) / (WEEK + 5),
+      2,
+    );
   });
 
   it.each([

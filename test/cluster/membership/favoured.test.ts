@@ -1,13 +1,10 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import type { Estimate } from "../../../src/results/result.js";
-import { answer, designOf } from "../../../src/study/answer.js";
-import { type Ask, DEFAULT_ASK } from "../../../src/study/method/ask.js";
-import { scenario } from "../../scenario/catalogue.js";
+import type { Ask } from "../../../src/study/method/ask.js";
+import { evaluateLongRun } from "../../scenario/answered.js";
 
 function answered(text: string, ask: Partial<Ask>) {
-  const fitted = designOf(scenario(text));
-  if (!("design" in fitted)) throw new Error(JSON.stringify(fitted));
-  return answer(fitted.scenario, fitted.design, { ...DEFAULT_ASK, mttfEvents: 0, ...ask });
+  return evaluateLongRun(text, ask);
 }
 
 /** A pair in two rooms, all laws exponential; clauses say who may go on when the line is cut. */

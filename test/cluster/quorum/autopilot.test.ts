@@ -3,8 +3,9 @@ import { architectureNamed } from "../../../src/architectures/registry.js";
 import { votersOf } from "../../../src/cluster/quorum/autopilot/voters.js";
 import { enumerate } from "../../../src/solvers/markov/stateSpace/enumerate.js";
 import { meanTimeToFirstOutage } from "../../../src/solvers/markov/transient/firstPassage.js";
+import { answered } from "../../scenario/answered.js";
 import { problems, scenario } from "../../scenario/catalogue.js";
-import { ask, expectCovered } from "../repair/ask.js";
+import { expectCovered } from "../repair/ask.js";
 
 const HOUR = 3600;
 
@@ -55,7 +56,7 @@ describe("servers that remove the dead from those who vote", () => {
 horizon: 20000h
 warmup: 0h
 `;
-    const found = ask(text, { method: "crude", level: 0.999, replications: 1000 }).mttf!;
+    const found = answered(text, { method: "crude", level: 0.999, replications: 1000 }).mttf!;
     expectCovered(found, (1000 / 3 + 1000 / 2 + 0.5 * 1000) * HOUR);
   });
 

@@ -1,16 +1,14 @@
 import { describe, expect, it } from "vitest";
 import type { Result } from "../../../src/results/result.js";
-import { answer, designOf } from "../../../src/study/answer.js";
-import { DEFAULT_ASK } from "../../../src/study/method/ask.js";
+import type { DEFAULT_ASK } from "../../../src/study/method/ask.js";
+import { evaluateLongRun } from "../../scenario/answered.js";
 import { problems, scenario } from "../../scenario/catalogue.js";
 
 const MINUTE = 60;
 const HOUR = 3600;
 
 function ask(text: string, how: Partial<typeof DEFAULT_ASK>): Result {
-  const found = designOf(scenario(text));
-  if ("complaints" in found) throw new Error(JSON.stringify(found.complaints));
-  return answer(found.scenario, found.design, { ...DEFAULT_ASK, ...how });
+  return evaluateLongRun(text, how);
 }
 
 /** Of all that goes wrong only the loss of the first site is left; it is over, and the service back at no cost, before it comes again. */

@@ -1,13 +1,10 @@
 import { describe, expect, it } from "vitest";
 import type { Result } from "../../../src/results/result.js";
-import { answer, designOf } from "../../../src/study/answer.js";
-import { DEFAULT_ASK } from "../../../src/study/method/ask.js";
+import { evaluateLongRun } from "../../scenario/answered.js";
 import { problems, scenario } from "../../scenario/catalogue.js";
 
 function solve(text: string): Result {
-  const found = designOf(scenario(text));
-  if ("complaints" in found) throw new Error(JSON.stringify(found.complaints));
-  return answer(found.scenario, found.design, { ...DEFAULT_ASK, method: "exact" });
+  return evaluateLongRun(text, { method: "exact" });
 }
 
 const region = (recovery: string, third = "", kind = "region", hardware = "1000000000y") => `architecture: hot-standby

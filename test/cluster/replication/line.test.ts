@@ -3,17 +3,15 @@ import { ageWithCuts } from "../../../src/cluster/replication/copyAge.js";
 import { deterministic } from "../../../src/kernel/distributions/deterministic.js";
 import { exponential } from "../../../src/kernel/distributions/exponential.js";
 import type { Result } from "../../../src/results/result.js";
-import { answer, designOf } from "../../../src/study/answer.js";
-import { type Ask, DEFAULT_ASK } from "../../../src/study/method/ask.js";
+import type { Ask } from "../../../src/study/method/ask.js";
+import { evaluateLongRun } from "../../scenario/answered.js";
 import { problems, scenario } from "../../scenario/catalogue.js";
 
 const HOUR = 3600;
 const hours = (mean: number) => exponential({ mean: mean * HOUR });
 
 function ask(text: string, how: Partial<Ask> = { method: "exact" }): Result {
-  const found = designOf(scenario(text));
-  if ("complaints" in found) throw new Error(JSON.stringify(found.complaints));
-  return answer(found.scenario, found.design, { ...DEFAULT_ASK, ...how });
+  return evaluateLongRun(text, how);
 }
 
 describe("a copy at the end of a line that is cut", () => {

@@ -1,14 +1,13 @@
 import { describe, expect, it } from "vitest";
 import type { Result } from "../../../src/results/result.js";
-import { answer, designOf } from "../../../src/study/answer.js";
+import { designOf } from "../../../src/study/answer.js";
 import { compare } from "../../../src/study/compare/compare.js";
 import { DEFAULT_ASK } from "../../../src/study/method/ask.js";
+import { evaluateLongRun } from "../../scenario/answered.js";
 import { problems, scenario } from "../../scenario/catalogue.js";
 
 function ask(text: string, method: "exact" | "crude"): Result {
-  const found = designOf(scenario(text));
-  if ("complaints" in found) throw new Error(JSON.stringify(found.complaints));
-  return answer(found.scenario, found.design, { ...DEFAULT_ASK, method });
+  return evaluateLongRun(text, { method });
 }
 
 const never =

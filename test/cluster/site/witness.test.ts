@@ -1,7 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { answer, designOf } from "../../../src/study/answer.js";
-import { DEFAULT_ASK } from "../../../src/study/method/ask.js";
-import { problems, scenario } from "../../scenario/catalogue.js";
+import { evaluateLongRun } from "../../scenario/answered.js";
+import { problems } from "../../scenario/catalogue.js";
 
 // Only zones fail, unavailable 5, 10 and 20 % of the time; two votes of three go on.
 const [A, B, C] = [0.05, 0.1, 0.2];
@@ -20,9 +19,7 @@ sites:
 `;
 
 function solved(text: string) {
-  const found = designOf(scenario(text));
-  if ("complaints" in found) throw new Error(JSON.stringify(found.complaints));
-  return answer(found.scenario, found.design, { ...DEFAULT_ASK, method: "exact" });
+  return evaluateLongRun(text, { method: "exact" });
 }
 
 describe("a pair and a witness", () => {

@@ -1,16 +1,14 @@
 import { describe, expect, it } from "vitest";
 import type { Result } from "../../../src/results/result.js";
-import { answer, designOf } from "../../../src/study/answer.js";
-import { type Ask, DEFAULT_ASK } from "../../../src/study/method/ask.js";
-import { problems, scenario } from "../../scenario/catalogue.js";
+import type { Ask } from "../../../src/study/method/ask.js";
+import { evaluateLongRun } from "../../scenario/answered.js";
+import { problems } from "../../scenario/catalogue.js";
 
 const HOUR = 3600;
 const YEAR = 8766 * HOUR;
 
 function ask(text: string, how: Partial<Ask> = { method: "exact" }): Result {
-  const found = designOf(scenario(text));
-  if ("complaints" in found) throw new Error(JSON.stringify(found.complaints));
-  return answer(found.scenario, found.design, { ...DEFAULT_ASK, ...how });
+  return evaluateLongRun(text, how);
 }
 
 const calm = `node: {failures: {hardware: {life: {exponential: 1000000000y}, repair: {exponential: 1h}}}}

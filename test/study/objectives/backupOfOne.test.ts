@@ -1,16 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { YEAR } from "../../../src/input/units/time.js";
 import type { Result } from "../../../src/results/result.js";
-import { answer, designOf } from "../../../src/study/answer.js";
-import { DEFAULT_ASK } from "../../../src/study/method/ask.js";
-import { scenario } from "../../scenario/catalogue.js";
+import { evaluateLongRun } from "../../scenario/answered.js";
 
 const HOUR = 3600;
 
 function ask(text: string): Result {
-  const found = designOf(scenario(text));
-  if ("complaints" in found) throw new Error(JSON.stringify(found.complaints));
-  return answer(found.scenario, found.design, { ...DEFAULT_ASK, method: "exact" });
+  return evaluateLongRun(text, { method: "exact" });
 }
 
 const codes = ({ warnings }: Result) => warnings.map(({ code }) => code);

@@ -1,17 +1,14 @@
 import { describe, expect, it } from "vitest";
 import { DISRUPTION_CLASSES } from "../../../src/cluster/disruption/disruptionClass.js";
 import type { Result } from "../../../src/results/result.js";
-import { answer, designOf } from "../../../src/study/answer.js";
-import { type Ask, DEFAULT_ASK } from "../../../src/study/method/ask.js";
-import { problems, scenario } from "../../scenario/catalogue.js";
+import type { Ask } from "../../../src/study/method/ask.js";
+import { evaluateLongRun } from "../../scenario/answered.js";
+import { problems } from "../../scenario/catalogue.js";
 
 const HOURS_A_YEAR = 8766;
 
 function ask(text: string, how: Partial<Ask> = {}): Result {
-  const found = designOf(scenario(text));
-  if ("complaints" in found) throw new Error(JSON.stringify(found.complaints));
-  return answer(found.scenario, found.design, {
-    ...DEFAULT_ASK,
+  return evaluateLongRun(text, {
     method: "crude",
     replications: 8,
     mttfEvents: 1_000,

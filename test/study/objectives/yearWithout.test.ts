@@ -1,7 +1,5 @@
 import { expect, it } from "vitest";
-import { answer, designOf } from "../../../src/study/answer.js";
-import { DEFAULT_ASK } from "../../../src/study/method/ask.js";
-import { scenario } from "../../scenario/catalogue.js";
+import { evaluateLongRun } from "../../scenario/answered.js";
 
 // While one node is repaired for weeks, each hang of the other one is a violation: they come in bunches of two or three.
 const BUNCHED = `architecture: n+1
@@ -19,9 +17,7 @@ horizon: 10y
 `;
 
 function answered(method: "crude" | "accelerated", replications: number) {
-  const found = designOf(scenario(BUNCHED));
-  if ("complaints" in found) throw new Error(JSON.stringify(found.complaints));
-  const { rto } = answer(found.scenario, found.design, { ...DEFAULT_ASK, method, replications });
+  const { rto } = evaluateLongRun(BUNCHED, { method, replications });
   return rto!;
 }
 
@@ -44,9 +40,7 @@ takeover: immediate
 coverage: 100%
 objectives: {rto: 1h}
 `;
-  const found = designOf(scenario(text));
-  if ("complaints" in found) throw new Error(JSON.stringify(found.complaints));
-  const { rto } = answer(found.scenario, found.design, { ...DEFAULT_ASK, method: "crude", replications: 300 });
+  const { rto } = evaluateLongRun(text, { method: "crude", replications: 300 });
   // Up for one year in 301, and seldom for a whole one.
   expect(rto!.yearWithout.high).toBeLessThan(0.01);
   expect(rto!.verdict).toBe("missed");
@@ -61,9 +55,7 @@ takeover: immediate
 coverage: 100%
 objectives: {rto: 1h, compliance: {years: 90%}}
 `;
-    const found = designOf(scenario(text));
-    if ("complaints" in found) throw new Error(JSON.stringify(found.complaints));
-    return answer(found.scenario, found.design, { ...DEFAULT_ASK, method: "exact" }).rto!;
+    return evaluateLongRun(text, { method: "exact" }).rto!;
   };
   const seldom = solved("100y");
   expect(seldom.verdict).toBe("met");

@@ -4,13 +4,13 @@ import { designOf } from "../../../src/study/answer.js";
 import { playExperiment } from "../../../src/study/drill/experiment.js";
 import { traceOutage } from "../../../src/study/drill/trace.js";
 import type { Ask } from "../../../src/study/method/ask.js";
-import { answered } from "../../scenario/answered.js";
+import { evaluateLongRun } from "../../scenario/answered.js";
 import { problems, scenario } from "../../scenario/catalogue.js";
 
 const HOUR = 3600;
 const YEAR = 8766 * HOUR;
 
-const ask = (text: string, how: Partial<Ask> = {}) => answered(text, { method: "crude", level: 0.999, ...how });
+const ask = (text: string, how: Partial<Ask> = {}) => evaluateLongRun(text, { method: "crude", level: 0.999, ...how });
 
 function expectCovers({ low, high }: Estimate, value: number, width = 0.3): void {
   expect(low).toBeLessThanOrEqual(value);

@@ -2,13 +2,13 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Ask } from "../../../src/study/method/ask.js";
 import { servedUntil } from "../../../src/study/work/serviceHours.js";
-import { answered } from "../../scenario/answered.js";
+import { evaluateLongRun } from "../../scenario/answered.js";
 import { problems } from "../../scenario/catalogue.js";
 
 const HOUR = 3600;
 
 const ask = (text: string, how: Partial<Ask> = {}) =>
-  answered(`architecture: single\ndetection: immediate\ntakeover: immediate\ncoverage: 100%\n${text}`, {
+  evaluateLongRun(`architecture: single\ndetection: immediate\ntakeover: immediate\ncoverage: 100%\n${text}`, {
     method: "crude",
     replications: 40,
     ...how,

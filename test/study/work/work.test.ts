@@ -1,14 +1,14 @@
 import { describe, expect, it } from "vitest";
 import type { Result } from "../../../src/results/result.js";
 import type { Ask } from "../../../src/study/method/ask.js";
-import { answered } from "../../scenario/answered.js";
+import { evaluateLongRun } from "../../scenario/answered.js";
 import { problems } from "../../scenario/catalogue.js";
 
 const MIN = 60;
 const HOUR = 3600;
 const YEAR = 8766 * HOUR;
 
-const ask = (text: string, how: Partial<Ask> = {}) => answered(text, { method: "crude", level: 0.999, ...how });
+const ask = (text: string, how: Partial<Ask> = {}) => evaluateLongRun(text, { method: "crude", level: 0.999, ...how });
 
 function expectCovers(result: Result, name: string, value: number, width = 0.2): void {
   const { low, high } = result.figures[name]!;

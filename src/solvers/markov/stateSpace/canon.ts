@@ -204,9 +204,9 @@ function planOf(model: Model, firstOf: Int32Array, g: number): Plan {
 
 function childrenOf({ layout, activities }: Model, outer: number): { group: number; members: number[][] }[] {
   return layout.groups.flatMap((group, g) => {
+    if (group.within !== outer) return [];
     const tellsNothing = group.fields.every(({ role }) => role === "label") && activities.every((k) => k.group !== g);
-    if (group.within !== outer || tellsNothing) return [];
-    return [{ group: g, members: membersByParent(layout, g, outer) }];
+    return tellsNothing ? [] : [{ group: g, members: membersByParent(layout, g, outer) }];
   });
 }
 
