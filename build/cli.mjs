@@ -2,7 +2,6 @@
 import { spawnSync } from "node:child_process";
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { listFiles, writeAtomically } from "./files.mjs";
 import { PatchTracker } from "./guards.mjs";
 
@@ -20,8 +19,8 @@ export async function buildCli() {
   ]);
   // Yargs uses import.meta only to load configuration files, and hasim has none.
   const checks = { emptyImportMeta: false, pluginTimings: false };
-  const patches = new PatchTracker(["yargs alias", "lazy regexes", "lazy segmenter", "dynamic imports", "zod jitless"]);
-  const plugins = [licenses({ thirdParty: { output: LICENSES } }), createStartupPlugin(patches)];
+  const patches = new PatchTracker(["dynamic imports"]);
+  const plugins = [licenses({ thirdParty: { output: LICENSES } }), createImportPlugin(patches)];
   const input = ["dist/cli/hasim.js", ...listFiles("dist/parallel/scripts").filter((file) => file.endsWith(".js"))];
   const bundle = await rolldown({ input, platform: "node", external: EXTERNAL, plugins, checks });
   const names = { entryFileNames: "[name]-[hash].cjs", chunkFileNames: "[name]-[hash].cjs" };
@@ -63,40 +62,8 @@ const WARM_UP_SCRIPT = `
   process.argv.push(..."hasim run scenarios/five-services-one-spare.yaml --nodes 6 --max-events 50000 --workers 1".split(" "));
   await import("./${COMMAND}");`;
 
-/** Creates the plugin that patches the bundle for a faster start-up. */
-const createStartupPlugin = (patches) => ({
-  name: "fast start-up",
-  // Yargs measures its help text on every start. Use its own copy of string-width everywhere, which has a fast path for ASCII.
-  resolveId: {
-    filter: { id: /^string-width$/ },
-    handler(name, importer) {
-      if (!/cliui|wrap-ansi/.test(importer)) return null;
-      patches.markMatched("yargs alias");
-      return this.resolve(name, fileURLToPath(import.meta.resolve("yargs")));
-    },
-  },
-  // Defer loading the Unicode tables of string-width until it meets a non-ASCII character.
-  transform: {
-    filter: { id: /string-width/ },
-    handler(code) {
-      const regexNames = [...code.matchAll(/const (\w+) = \/.*\/v;/g)].map(([, name]) => name);
-      const withCalls = regexNames.reduce(
-        (text, name) => text.replaceAll(RegExp(`(?<!const )\\b${name}\\b`, "g"), "$&()"),
-        code,
-      );
-      const lazy = patches.replace("lazy regexes", withCalls, /(const \w+ =) (\/.*\/v;)/g, "$1 () => $2");
-      return patches.replace(
-        "lazy segmenter",
-        lazy,
-        "new Intl.Segmenter()",
-        "{ segment: (text) => new Intl.Segmenter().segment(text) }",
-      );
-    },
-  },
-  renderChunk(code) {
-    // A script loaded from the code cache cannot call import(), so the loader passes it a replacement.
-    const loadable = patches.replace("dynamic imports", code, /\bimport\((?=")/g, "importPackage(");
-    // Compiling a schema that is used once or twice costs more than it saves.
-    return patches.replace("zod jitless", loadable, "globalConfig.jitless", "true");
-  },
+/** A script loaded from the code cache cannot call import(), so the loader passes it `importPackage` instead. */
+const createImportPlugin = (patches) => ({
+  name: "dynamic imports",
+  renderChunk: (code) => patches.replace("dynamic imports", code, /\bimport\((?=")/g, "importPackage("),
 });
