@@ -1,9 +1,8 @@
 import { architectureNamed } from "../architectures/registry.js";
 import { MOST_PROBLEMS, type Problem } from "../input/diagnostics/problem.js";
 import type { Catalogue } from "../input/presets/presets.js";
-import { type Source, Unreadable } from "../input/source/source.js";
+import { lineAt, type Place, placeText, type Source, Unreadable } from "../input/source/source.js";
 import { readScenario } from "../scenario/readScenario.js";
-import { findCloudEvidence } from "./cloud.js";
 import type { Format } from "./description/format.js";
 import { type LeftOut, Notes } from "./description/notes.js";
 import type { Service } from "./description/service.js";
@@ -100,4 +99,46 @@ function beyondTheModel(service: Service, catalogue: Catalogue): Problem[] {
     const [, value] = valuesOf(service).find(([field]) => `${path}.`.startsWith(`${field}.`)) ?? [];
     return { ...(value?.at ?? service.at), path: value?.why || path, message };
   });
+}
+
+/**
+ * Signs that a system runs at a cloud provider. Image registries and object stores are not among them, because servers anywhere
+ * use those.
+ */
+const CLOUD_SIGNS: readonly (readonly [what: string, pattern: RegExp])[] = [
+  [
+    "a cloud provider's zone",
+    /\b(?:(?:us|eu|ap|sa|ca|me|af|il|mx|cn)-(?:gov-)?(?:central|(?:north|south)(?:east|west)?|east|west)-\d[a-f]|(?:us|europe|asia|australia|me|africa|(?:north|south)america)-[a-z]{4,9}\d{1,2}-[a-f])\b/,
+  ],
+  [
+    "a managed Kubernetes service",
+    /\b(?:eks\.amazonaws\.com|cloud\.google\.com\/(?:gke-|neg\b|backend-config)|(?:iam|networking)\.gke\.io|kubernetes\.azure\.com)/,
+  ],
+  [
+    "a cloud provider's disk or load balancer",
+    /\b(?:kubernetes\.io\/(?:aws-ebs|gce-pd|azure-disk|(?:aws|azure)-load-balancer)|e[bf]s\.csi\.aws\.com|pd\.csi\.storage\.gke\.io|disk\.csi\.azure\.com)/,
+  ],
+  [
+    "a cloud provider's host name",
+    /\.(?:(?:ec2|compute)\.internal|(?:rds|elb|cache|compute(?:-1)?)\.amazonaws\.com|cloudapp\.(?:net|azure\.com)|database\.azure\.com)\b/,
+  ],
+  [
+    "a cloud provider's cluster agent",
+    /\b(?:fence_(?:aws|azure_arm|gce)|aws-vpc-move-ip|aws[ev]ip|azure-lb|gcp-vpc-move-(?:vip|route))\b/,
+  ],
+];
+
+/** Says where and how config files show that a system runs in a cloud, without quoting them; undefined if they do not. */
+function findCloudEvidence(sources: readonly Source[], services: readonly Service[]): string | undefined {
+  const describe = (at: Place, what: string): string => `${placeText(at)}: ${what}`;
+  const rented = services.find(({ fields }) => fields.prices?.value === "cloud");
+  if (rented) return describe(rented.at, "a cloud provider's machines");
+  for (const { file, text } of sources) {
+    const code = text.replace(/(?<!\S)#.*/g, "");
+    for (const [what, pattern] of CLOUD_SIGNS) {
+      const offset = code.search(pattern);
+      if (offset >= 0) return describe({ file, line: lineAt(code, offset) }, what);
+    }
+  }
+  return undefined;
 }

@@ -7,9 +7,9 @@ import { type Agent, PROMOTION, RESTART } from "./patroni/agent.js";
 import { dcsCut } from "./patroni/dcsCut.js";
 import { retriesWith } from "./patroni/etcdRetries.js";
 import { isDemoted, type LeaseWorld, leaseLost } from "./patroni/leaseLost.js";
-import { leaderKey } from "./patroni/store.js";
 import { platform } from "./platform.js";
 import { requireCoordinator } from "./shared/incident/coordinator.js";
+import type { Lock } from "./shared/incident/lease.js";
 import { type Lease, leaseOf } from "./shared/incident/lease.js";
 import { inS, votingMembers } from "./shared/settings/fields.js";
 import { atLeast, cut, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
@@ -125,4 +125,31 @@ function agentWith({ loopWait, retryTimeout, dcsMembers, stopFrom, stopTo }: Set
     retries: retriesWith(retryTimeout, dcsMembers),
     stop: stopFrom === stopTo ? deterministic({ value: stopFrom }) : uniform({ from: stopFrom, to: stopTo }),
   };
+}
+
+interface Asked {
+  readonly store: Lock["store"];
+  readonly ttl: number;
+  readonly loopWait: number;
+  readonly serfHealth?: boolean | undefined;
+}
+
+/** How much longer than its loop_wait a replica waits for word of the leader (patroni/dcs/kubernetes.py, watch), seconds. */
+const PATIENCE = 0.5;
+
+/**
+ * The leader key as Patroni asks each store for it: of Consul half the ttl, as that waits twice as long.
+ * Sources: Patroni 4.1 patroni/dcs/consul.py (set_ttl), kubernetes.py (_load_cluster, watch), zookeeper.py (_kazoo_connect).
+ */
+function leaderKey({ store, ttl, loopWait, serfHealth = true }: Asked): Lock {
+  switch (store) {
+    case "etcd":
+      return { store, ttl };
+    case "consul":
+      return { store, ttl: ttl / 2, serfHealth, lockDelay: 0 };
+    case "kubernetes":
+      return { store, ttl, looks: loopWait + PATIENCE };
+    case "zookeeper":
+      return { store, ttl, pings: Math.max(loopWait - 2, 2) / 2 };
+  }
 }

@@ -3,7 +3,6 @@ import { type TimeZone, toUtc } from "../../input/dates/timeZone.js";
 import { type Problem, quote } from "../../input/diagnostics/problem.js";
 import { Unreadable } from "../../input/source/source.js";
 import { DAY, YEAR } from "../../input/units/time.js";
-import { findDecimalMark, isAmbiguousNumber, normalizeNumber } from "./decimalMark.js";
 import { endsOf, isBareNumber, lengthOf } from "./length.js";
 import { isTold, LAST_CHANGE } from "./names.js";
 import type { Choices } from "./options.js";
@@ -141,4 +140,28 @@ export class Times {
     const message = `${quote(cellOf(row, column))} ${fault}`;
     this.problems.push({ file: this.table.file, line: row.line, path: column.name, message });
   }
+}
+
+/** A number that two conventions read differently: `1,200` is twelve hundred or a little over one. */
+const isAmbiguousNumber = (text: string): boolean => /^[1-9]\d{0,2}[.,]\d{3}$/.test(text);
+
+/** Finds the decimal mark of a column from those of its numbers that can be read only one way; undefined where there are none. */
+function findDecimalMark(cells: readonly string[]): "." | "," | undefined {
+  const marks = new Set<string>();
+  for (const cell of cells) {
+    const signs = /^\d[\d.,' ]*$/.test(cell) && !isAmbiguousNumber(cell) ? (cell.match(/[.,]/g) ?? []) : [];
+    const last = signs.at(-1);
+    // A sign that occurs twice separates thousands.
+    if (last) marks.add(signs[0] === last && signs.length > 1 ? (last === "." ? "," : ".") : last);
+  }
+  if (marks.size !== 1) return undefined;
+  return marks.has(".") ? "." : ",";
+}
+
+/** Rewrites a number such as `1.200,5` or `1 200,5` as `1200.5`. Any other text is returned unchanged. */
+function normalizeNumber(text: string, mark: "." | ","): string {
+  const pattern =
+    mark === "." ? /^([1-9]\d{0,2}(?:[,' ]\d{3})+|\d+)(?:\.(\d+))?$/ : /^([1-9]\d{0,2}(?:[.' ]\d{3})+|\d+)(?:,(\d+))?$/;
+  const [, whole, fraction] = pattern.exec(text) ?? [];
+  return whole === undefined ? text : whole.replace(/\D/g, "") + (fraction ? `.${fraction}` : "");
 }

@@ -5,6 +5,7 @@ import { isClusterModel } from "../../cluster/model.js";
 import { usesCalendar } from "../../cluster/repair/calendar/calendar.js";
 import { getOrCompute, remembered } from "../../kernel/remembered.js";
 import { type Begun, pool, task } from "../../kernel/tasks/task.js";
+import { acceleratedFigures } from "../../metrics/accelerated.js";
 import { exactFigures } from "../../metrics/exact.js";
 import type { Figures } from "../../metrics/figures.js";
 import { solvedInsight } from "../../metrics/insight.js";
@@ -13,11 +14,12 @@ import { solvedWork, workFigures } from "../../metrics/workFigures.js";
 import type { Insight } from "../../results/result.js";
 import { TooManyStates } from "../../solvers/markov/stateSpace/enumerate.js";
 import type { Question } from "../../study/answer.js";
+import { observationOf } from "../../study/answer.js";
+import { AcceleratedRun } from "../../study/method/accelerated.js";
 import { goesByAge } from "../../study/method/warmup.js";
 import { fewestStates, worthTrying } from "../../study/method/wide.js";
 import { accountsOf } from "../../study/work/accounts.js";
 import type { Candidate } from "../candidates/candidates.js";
-import { areFew, rareFigures } from "./rarely.js";
 import { AVAILABILITY_LOOK, Years } from "./years.js";
 
 /** Larger chains are simulated: solving them would take longer. */
@@ -193,3 +195,27 @@ export const leversOf = task("levers", ({ model }: Question["design"]): Insight 
     throw problem;
   }
 });
+
+/** Of fewer outages the rare long ones may be missing, which make up much of the downtime. */
+const ENOUGH = 100;
+
+/** Were few outages seen? Where none was, there are too few to be drawn more often. */
+function areFew({ perService: { services, outagesPerYear }, simulatedYears }: Figures): boolean {
+  const seen = (outagesPerYear.mean ?? 0) * services * simulatedYears;
+  return seen > 0 && seen < ENOUGH;
+}
+
+/** As far as a candidate is worth: a tenth, or so many activities. */
+const TARGET = { replications: "auto", precision: 0.1, maxEvents: 200_000 } as const;
+
+/** Figures of a candidate whose outages are drawn more often; null where that cannot be done, or not be trusted. */
+function rareFigures(
+  { design: { model }, scenario }: Question,
+  level: number,
+  precision: number = TARGET.precision,
+): Figures | null {
+  const run = new AcceleratedRun(model, observationOf(scenario), scenario.seed);
+  const sample = run.until({ ...TARGET, precision, level });
+  if ("refused" in sample || sample.doubts.length > 0) return null;
+  return acceleratedFigures(model, sample, 0, level);
+}

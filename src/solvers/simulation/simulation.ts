@@ -4,7 +4,6 @@ import { Streams } from "../../kernel/random/streams.js";
 import type { World } from "../../kernel/world.js";
 import { branchAt } from "./branchAt.js";
 import { type Numbering, numberingOf } from "./numbering.js";
-import type { Snapshot } from "./snapshot.js";
 import { type Timer, Timers } from "./timers.js";
 
 /** Hears the marks of handlers while a simulation runs; what time it is, it reads off the simulation. */
@@ -154,4 +153,20 @@ export class Simulation<W extends World = World> extends Timers implements Decla
   private settle(): void {
     for (let fired = 0; this.immediates.length > 0; fired++) this.fire(this.endImmediate(fired));
   }
+}
+
+/** A pending activity: when it was booked in the sequence, life left at `since`, ageing speed. */
+type Timed = Readonly<Record<"id" | "stamp" | "left" | "since" | "speed", number>>;
+
+/** A simulation between two steps: world, life left of what is pending, positions of the streams, order of booking. */
+interface Snapshot {
+  /** Seconds. */
+  readonly now: number;
+  readonly events: number;
+  readonly sequence: number;
+  readonly cells: Int32Array;
+  /** The activities that are pending, in the order in which they were booked: those due at one time happen in it. */
+  readonly timed: readonly Timed[];
+  /** Where the streams stand, or the replication at whose beginning they do. */
+  readonly streams: Int32Array | number;
 }

@@ -9,14 +9,13 @@ import { MOST_PROBLEMS, type Problem, quote } from "../../input/diagnostics/prob
 import { counted, said } from "../../input/format/said.js";
 import { type Source, Unreadable } from "../../input/source/source.js";
 import { lengthOf as dayLength, formatDayHours } from "../../input/units/dayHours.js";
-import { formatDuration } from "../../input/units/duration.js";
-import { DAY } from "../../input/units/time.js";
+import { formatDuration, parseDuration } from "../../input/units/duration.js";
+import { DAY, YEAR } from "../../input/units/time.js";
 import type { ServiceHours } from "../../objectives/availability.js";
 import type { Fit } from "../../results/fit.js";
 import { describeCounting, describeSeverities, isSlight } from "./counting.js";
 import { describeGaps, limitToCoverage } from "./coverage.js";
 import { buildSampledTrack, removeGaps, sumKnownTime } from "./gaps.js";
-import { parseHorizon } from "./horizon.js";
 import { lengthOf, type Track, totalOf, trackOf, within } from "./outages.js";
 import {
   createServiceClock,
@@ -243,4 +242,22 @@ function periodOf(histories: readonly History[], { since, until }: Choices): Spa
     histories[0]!,
     `holds ${holds}: say from when to when it was kept, with --since DAY and --until DAY`,
   );
+}
+
+const LONGEST_YEARS = 100;
+
+/** Reads the period to forecast, such as `180d`, `6 months` or `year`, in seconds. Adds what is wrong with it to `problems`. */
+function parseHorizon(given: unknown, problems: Problem[]): number | undefined {
+  if (given === undefined) return undefined;
+  const refuse = (message: string, suggestion = "180d"): undefined =>
+    void problems.push({ file: "--forecast", path: "", message, suggestion });
+  const text = String(given).trim();
+  const [, count, unit] = /^([1-9]\d{0,2}) ?(m?)$/i.exec(text) ?? [];
+  if (unit) return refuse(`${quote(text)} can mean minutes or months`, `${count}months`);
+  if (count) return refuse(`${quote(text)} has no unit`, `${count}d`);
+  const parsed = parseDuration(/^(day|week|month|quarter|year)$/i.test(text) ? `1 ${text}` : text);
+  if (!("value" in parsed)) return refuse(parsed.message, parsed.suggestion);
+  if (parsed.value <= 0 || parsed.value > LONGEST_YEARS * YEAR)
+    return refuse(`${quote(text)} must be longer than 0 and at most ${LONGEST_YEARS} years`);
+  return parsed.value;
 }

@@ -1,11 +1,13 @@
-import type { Effect, Service } from "../../importers/description/service.js";
-import { changed, nodesOf } from "../../importers/scenarioOf.js";
+import type { Effect, Finding, Service } from "../../importers/description/service.js";
+import { inForce } from "../../importers/inForce.js";
+import { changed, nodesOf, notated, valuesOf } from "../../importers/scenarioOf.js";
 import type { System } from "../../importers/system.js";
 import type { Catalogue } from "../../input/presets/presets.js";
+import { formatDuration } from "../../input/units/duration.js";
 import type { Estimate } from "../../results/result.js";
 import { type Review, type Reviewed, SEVERITIES } from "../../results/review.js";
 import type { Progress } from "../method/ask.js";
-import { beyondRto } from "./beyondRto.js";
+import { ROUND_TIMES } from "../shorterTimeout.js";
 import { type Gauge, gaugeWith } from "./gauge.js";
 import { readOf } from "./imported.js";
 
@@ -42,3 +44,25 @@ function effectOn(service: Service, effect: Effect, gauge: Gauge): Reviewed["eff
 
 const figureOf = (service: Service, { of, fault }: Effect, gauge: Gauge): Estimate | null =>
   (of === "failover" ? gauge.failover(service, fault)?.mean : gauge[of](service)) ?? null;
+
+/** That the failover after a lost host takes longer than the RTO, with the longest round time-out that keeps it. */
+function beyondRto(service: Service, rto: number, gauge: Gauge, catalogue: Catalogue): Finding[] {
+  const slowOf = (one: Service): number => gauge.failover(one)?.p95.mean ?? Number.POSITIVE_INFINITY;
+  if (gauge.failover(service) === undefined || slowOf(service) <= rto) return [];
+  const slow = slowOf(service);
+  const takes = Number.isFinite(slow) ? `is over within ${formatDuration(slow)} (95 %)` : "does not end by itself";
+  const text = `the failover after a lost host ${takes}, and the RTO is ${formatDuration(rto)}`;
+  const found = { code: "failover-exceeds-rto", severity: "error", text } as const;
+  const [path, timeout] = valuesOf(service).find(([path]) => path === service.timeout) ?? [];
+  const at = timeout?.at ?? service.at;
+  for (const value of ROUND_TIMES.filter((seconds) => seconds < Number(timeout?.value))) {
+    const shorter = { ...timeout!, value };
+    const mended = { ...service, fields: { ...service.fields, [path!]: shorter }, findings: [] as Finding[] };
+    if (slowOf(mended) > rto) continue;
+    const following = inForce(mended, catalogue).findings.map(({ change }) => change);
+    const change = [`set ${shorter.why} to ${shorter.written!(value)}`, ...following].join(", and ");
+    return [{ ...found, at, change, effect: { of: "failover", mended: { fields: { [path!]: notated(shorter) } } } }];
+  }
+  const change = `no ${timeout ? `shorter ${timeout.why}` : "single time-out"} is enough: hasim drill shows where the time goes`;
+  return [{ ...found, at, change, effect: { of: "failover" } }];
+}

@@ -3,6 +3,7 @@ import { problemsIn } from "../../api/inputProblems.js";
 import { questionIn } from "../../api/question.js";
 import { ARCHITECTURES } from "../../architectures/registry.js";
 import { said } from "../../input/format/said.js";
+import { formatDuration } from "../../input/units/duration.js";
 import { platformNamed } from "../../platforms/registry.js";
 import { drillSchema, type ExperimentResult } from "../../results/drill.js";
 import { inJson } from "../../results/json.js";
@@ -17,7 +18,6 @@ import type { Fault, Setting } from "../link.js";
 import { type Cast, castOf } from "./cast.js";
 import { type Control, controlsOf, timeoutOf } from "./controls.js";
 import { type Draft, draftOf, read, requireSound } from "./draft.js";
-import { type Outcome, outcomeOf } from "./outcome.js";
 
 /** A setting, played: all that stage, time line and controls show. */
 export interface Play extends Cast {
@@ -132,4 +132,39 @@ function drilled(cluster: Draft, setting: Setting): Question & { drill: string; 
     const left = faults.filter((_, i) => !unfit.includes(String(i)));
     return drilled(cluster, { ...setting, faults: left });
   }
+}
+
+/** What comes of the last fault. */
+interface Outcome {
+  readonly kind: "split brain" | "failover" | "no failover";
+  readonly text: string;
+}
+
+function outcomeOf({ faults, timeline, lanes, requests }: ExperimentResult): Outcome {
+  const { at = 0, target = "", detectedAfter = null, recoveredAfter = 0 } = faults.at(-1) ?? {};
+  const split = lanes.flatMap(({ spans }) => spans).find(({ state, to }) => state === "two at once" && to > at);
+  if (split)
+    return {
+      kind: "split brain",
+      text: `Split brain: two nodes write at once for ${formatDuration(split.to - split.from)}.`,
+    };
+  const struck = target.split(", ");
+  const since = timeline.filter((one) => one.at >= at);
+  const heir = since.find(({ what, subject }) => what === "restored" && !struck.includes(subject));
+  if (heir)
+    return { kind: "failover", text: `Failover: ${heir.subject} serves after ${formatDuration(heir.at - at)}.` };
+  const without = (text: string): Outcome => ({ kind: "no failover", text });
+  if (target === "") return without("The fault finds nothing to strike.");
+  if (recoveredAfter === null) return without("The service does not come back.");
+  if (recoveredAfter === 0) {
+    const felt = requests.findLast(({ to, offered, failed, queued }) => to > at && failed + queued > 1e-9 * offered);
+    return without(
+      felt
+        ? `Requests fail or wait until ${formatDuration(felt.to - at)} later.`
+        : "The service goes on, and no request fails.",
+    );
+  }
+  const after = formatDuration(recoveredAfter);
+  if (detectedAfter === null) return without(`No failover: it is over after ${after}, before the cluster notices.`);
+  return without(`Noticed after ${formatDuration(detectedAfter)}, recovered after ${after}.`);
 }

@@ -1,11 +1,10 @@
 import type { Law } from "../../../kernel/distributions/law.js";
 import { Mark } from "../../vocabulary.js";
-import { contactChanged, regroupNow } from "../groups.js";
+import { contactChanged, groupsAsWired, regroupNow } from "../groups.js";
 import type { Groups, GroupsBench } from "../groupsBench.js";
 import type { MembershipWorld } from "../membershipWorld.js";
 import { Interruption, type Isolation, isDetected, Reach, Stage } from "./isolationState.js";
 import { CUT_KINDS, type CutTimeline } from "./partitionHandling.js";
-import { updateReach } from "./reach.js";
 
 /*
  * A network cut on a platform, from the fault to the platform's decision. Until the decision the nodes keep their old view of the
@@ -137,4 +136,47 @@ export function settleCut({ stage, timeline, undetected, interruption }: Isolati
   undetected[0] = 0;
   for (let node = 0; node < interruption.length; node++)
     if (interruption[node] === Interruption.UNDETECTED) undetected[0]!++;
+}
+
+/**
+ * Works out which nodes the clients can reach. Clients are on the side of a partition that has the most votes. If the sides are equal,
+ * they lose the one that the fault names; if it names none, as when the link between two equal rooms fails, they reach both.
+ */
+function updateReach(bench: GroupsBench, reach: Int32Array): void {
+  const { membership, state } = bench;
+  const { votes, room, plan, topology } = membership;
+  const group = groupsAsWired(membership, state);
+  const { witness } = plan.quorum;
+  const weight = room.sum.fill(0);
+  for (let node = 0; node < reach.length; node++) {
+    reach[node] = isPluggedIn(bench, node) ? Reach.REACHABLE : Reach.UNPLUGGED;
+    if (reach[node] === Reach.REACHABLE) weight[group[node]!]! += votes[node]!;
+  }
+  const nearWitness = witness?.rack === undefined ? -1 : topology.rackOf.indexOf(witness.rack);
+  if (nearWitness >= 0) weight[group[nearWitness]!]! += witness!.votes;
+
+  const rank = (node: number): number => 2 * weight[group[node]!]! + (isSingledOut(bench, group[node]!) ? 0 : 1);
+  let best = 0;
+  for (let node = 0; node < reach.length; node++)
+    if (reach[node] === Reach.REACHABLE) best = Math.max(best, rank(node));
+  for (let node = 0; node < reach.length; node++)
+    if (reach[node] === Reach.REACHABLE && rank(node) < best) reach[node] = Reach.CUT_OFF;
+}
+
+function isPluggedIn({ membership: { topology }, state }: GroupsBench, node: number): boolean {
+  const { rings, racks, rackOf, switchWire } = topology;
+  for (let ring = 0; ring < rings; ring++) {
+    if (state.portDown[node * rings + ring] !== 1 && state.wireDown[switchWire[ring * racks + rackOf[node]!]!] !== 1)
+      return true;
+  }
+  return false;
+}
+
+/** Whether a current partition names this node as the one that is cut off from the rest. */
+function isSingledOut({ membership: { partitions, struck, plan }, state }: GroupsBench, node: number): boolean {
+  for (let partition = 0; partition < partitions.length; partition++) {
+    if (state.partitionOn[partition] === 0 || plan.network.partitions?.[partition - struck]?.isBetweenRacks) continue;
+    if (state.sides[node * partitions.length + partition] === 1) return true;
+  }
+  return false;
 }

@@ -2,10 +2,9 @@ import { said } from "../../../input/format/said.js";
 import { type Source, Unreadable } from "../../../input/source/source.js";
 import type { Tree } from "../../../input/source/tree.js";
 import { formatDuration } from "../../../input/units/duration.js";
-import { around, type History, type Span } from "../history.js";
-import { listLabels } from "../labels.js";
+import { around, type History, type Span, serviceName } from "../history.js";
+import { listLabels, normalizeLabel } from "../labels.js";
 import { appendSpan, subtractSpans } from "../spans.js";
-import { nameSeries } from "./names.js";
 import { hasWarnings, readSeries } from "./response.js";
 import { buildTimeline, findStep, type Timeline } from "./samples.js";
 
@@ -93,4 +92,28 @@ function joinTimelines(first: Timeline, second: Timeline): Timeline {
     return joined;
   };
   return { labels: first.labels, known: join(first.known, second.known), down: join(first.down, second.down) };
+}
+
+type Labels = ReadonlyMap<string, string>;
+
+const PREFERRED = ["instance", "service", "job", "__name__"];
+
+/** Names distinct series by the values of as few labels as tell them apart: `db1:9100`, or `db1:9100 node`. */
+function nameSeries(all: readonly Labels[]): string[] {
+  const describe = (labels: Labels, keys: readonly string[]): string =>
+    keys
+      .map((key) => serviceName(labels.get(key) ?? ""))
+      .filter(Boolean)
+      .join(" ");
+  const countNames = (keys: readonly string[]): number => new Set(all.map((labels) => describe(labels, keys))).size;
+  const keys: string[] = [];
+  for (const key of new Set([...PREFERRED, ...all.flatMap((labels) => [...labels.keys()]).sort()]))
+    if (countNames([...keys, key]) > countNames(keys)) keys.push(key);
+  const uses = new Map<string, number>();
+  return all.map((labels) => {
+    const name = describe(labels, keys) || PREFERRED.map((key) => describe(labels, [key])).find(Boolean) || "series";
+    const use = (uses.get(normalizeLabel(name)) ?? 0) + 1;
+    uses.set(normalizeLabel(name), use);
+    return use === 1 ? name : `${name} (${use})`;
+  });
 }

@@ -6,7 +6,6 @@ import { timesIn } from "../../../objectives/byClass.js";
 import type { Scenario } from "../../../scenario/scenario.js";
 import { listSpreadKinds } from "../../environment/assumeEnvironment.js";
 import type { Asked } from "../../question.js";
-import { distanceAmong, distancesIn, nearestFirst } from "./distances.js";
 import { mostSites } from "./mostSites.js";
 import { AS_IT_IS, type Varied, type Way } from "./way.js";
 
@@ -210,4 +209,27 @@ function placed(
     places: chosen.length,
     isFar: areApart(chosen),
   };
+}
+
+/** Metres from the first place to each other one, by name; none where nobody says. */
+type Distances = ReadonlyMap<string, number>;
+
+/** As the needs have them: in the order of the places listed, or, where none are, the nearest first. */
+function distancesIn({ document, needs }: Asked, places: readonly WrittenDomain[]): Distances {
+  const { distances = [] } = needs.sites ?? {};
+  const inOrder = document.sites ? distances : distances.toSorted((a, b) => a - b);
+  return new Map(places.slice(1).flatMap(({ name }, i) => (inOrder[i] === undefined ? [] : [[name, inOrder[i]]])));
+}
+
+/** Of places that are alike the nearest are to be chosen. */
+function nearestFirst(places: readonly WrittenDomain[], distances: Distances): WrittenDomain[] {
+  const far = ({ name }: WrittenDomain): number => distances.get(name) ?? 0;
+  return places.toSorted((a, b) => far(a) - far(b));
+}
+
+/** How far a write goes: to the nearest other place, or, where all of them serve, to the farthest. */
+function distanceAmong(chosen: readonly WrittenDomain[], distances: Distances, design: Traits): number | undefined {
+  const others = chosen.length === 1 ? [] : chosen.flatMap(({ name }) => distances.get(name) ?? []);
+  if (others.length === 0) return undefined;
+  return servesEverywhere(design) ? Math.max(...others) : Math.min(...others);
 }
