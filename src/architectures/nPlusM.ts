@@ -1,4 +1,5 @@
 import type { ClusterSpec } from "../cluster/spec.js";
+import { counted } from "../input/format/said.js";
 import type { Architecture } from "./architecture.js";
 import { atLeastNodes, needWithin, oneNodeCarriesLoad } from "./demands.js";
 import { hostedSlots } from "./hostedSlots.js";
@@ -20,7 +21,7 @@ export const nPlusM: Architecture = {
   ],
   design: (spec) => ({
     model: hostedSlots(spec, spec.nodes - sparesOf(spec)),
-    understood: `${spec.nodes - sparesOf(spec)} active + ${sparesOf(spec)} spare${sparesOf(spec) === 1 ? "" : "s"}`,
+    understood: `${spec.nodes - sparesOf(spec)} active + ${counted(sparesOf(spec), "spare")}`,
     recoveryPoint: "shared",
     buys: {
       clusteredNodes: spec.nodes,

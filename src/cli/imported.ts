@@ -12,10 +12,9 @@ import { understoodText } from "../report/review/reviewText.js";
 import { OF_THE_WHOLE } from "../scenario/stack/stackChecks.js";
 import { importedOf } from "../study/review/imported.js";
 import { readSource, standFor } from "./files.js";
+import type { Flags } from "./flags/given.js";
 import { textStyle } from "./flags/outputFlags.js";
 import { overridesOf } from "./flags/scenarioFlags.js";
-
-type Flags = Readonly<Record<string, unknown>>;
 
 /** What a command can answer: services that depend on one another too, one cluster, one on a platform, or what to have instead. */
 export type About = "stack" | "cluster" | "platform" | "needs";

@@ -10,10 +10,9 @@ import { quoted } from "../report/format/groundsText.js";
 import { wrapped } from "../report/format/layout.js";
 import { hasTelltaleKey } from "../scenario/recognize.js";
 import { readSource, STDIN } from "./files.js";
+import type { Flags } from "./flags/given.js";
 import { textsOf } from "./flags/given.js";
 import { textStyle } from "./flags/outputFlags.js";
-
-type Flags = Readonly<Record<string, unknown>>;
 
 /** The SLOs in a file; undefined if it has none of Sloth, Pyrra or OpenSLO. The readers are loaded only then. @throws InputProblems */
 export async function readSloFile(file: string): Promise<SloFile | undefined> {

@@ -2,8 +2,8 @@ import { z } from "zod";
 import { formatDuration } from "../input/units/duration.js";
 import { YEAR } from "../input/units/time.js";
 import { type Estimate, times, UNKNOWN } from "../kernel/statistics/estimates.js";
+import { estimate, number } from "../kernel/statistics/schemas.js";
 import { found, isKnown } from "./figure.js";
-import { estimate, number } from "./forms.js";
 import type { Reader } from "./reader.js";
 
 /** Figures of several values. */

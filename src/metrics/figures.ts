@@ -2,9 +2,10 @@ import type { CountedLoss } from "../cluster/disruption/dataLoss.js";
 import type { DisruptionClass } from "../cluster/disruption/disruptionClass.js";
 import type { Durations } from "../kernel/statistics/durations/durations.js";
 import type { Estimate } from "../kernel/statistics/estimates.js";
+import type { Filled } from "../kernel/statistics/schemas.js";
 import type { Violations } from "../objectives/rtoResult.js";
 import type { Solved } from "../solvers/simulation/observers/account.js";
-import type { Filled, howFound, Insight, YearlyDowntime } from "./forms.js";
+import type { howFound, Insight, YearlyDowntime } from "./forms.js";
 import type { Found } from "./list.js";
 
 export type Method = Filled<typeof howFound>["method"];

@@ -1,8 +1,8 @@
 import { YEAR } from "../input/units/time.js";
 import { complement, type Estimate, nines, times } from "../kernel/statistics/estimates.js";
+import { estimate, estimates, spread } from "../kernel/statistics/schemas.js";
 import { exceededOnceIn, mission, perService, splitBrain } from "./composed.js";
 import { type Basis, following, found, isKnown } from "./figure.js";
-import { estimate, estimates, spread } from "./forms.js";
 import { ownFoundBy } from "./own.js";
 import type { Reader } from "./reader.js";
 

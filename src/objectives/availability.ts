@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { availabilityShare, dayHours } from "../input/document/fields.js";
 import { share } from "../input/format/numbers.js";
+import { counted } from "../input/format/said.js";
 import { type DayHours, formatDayHours } from "../input/units/dayHours.js";
 import { formatShare } from "../input/units/share.js";
 import { DAY } from "../input/units/time.js";
@@ -104,4 +105,4 @@ export const serviceHoursOf = ({ hours, days }: Hours): ServiceHours | undefined
   hours || days ? { hours: hours ?? WHOLE_DAY, days: days ?? 7 } : undefined;
 
 const hoursText = ({ hours, days }: ServiceHours): string =>
-  `${formatDayHours(hours)}, ${days === 7 ? "every day" : `${days} ${days === 1 ? "day" : "days"} a week`}`;
+  `${formatDayHours(hours)}, ${days === 7 ? "every day" : `${counted(days, "day")} a week`}`;

@@ -1,88 +1,109 @@
-import type { LossCause } from "../cluster/disruption/dataLoss.js";
-import type { DisruptionClass } from "../cluster/disruption/disruptionClass.js";
-import type { Quantiles } from "../kernel/statistics/estimates.js";
-import type { Interval } from "../kernel/statistics/interval.js";
+import { z } from "zod";
+import { LOSS_CAUSES, type LossCause } from "../cluster/disruption/dataLoss.js";
+import { DISRUPTION_CLASSES } from "../cluster/disruption/disruptionClass.js";
+import { estimate, type Filled, number, quantiles } from "../kernel/statistics/schemas.js";
 
-export type Verdict = "met" | "missed" | "undecided";
+export const verdict = z.enum(["met", "missed", "undecided"]).meta({ id: "Verdict" });
 
-/** Explains a verdict that is inconclusive because an input rests on few measurements. */
-export interface FewObservations {
-  /** The number of measurements. */
-  readonly count: number;
-  /** How many would settle the verdict, if they came out like these; null if the result is too close to the target. */
-  readonly needed: number | null;
-}
+const keptAfter = estimate.describe("Share of the incidents that test the objective in which it is met.");
+const fewObservations = z
+  .object({
+    count: number.describe("Number of measurements."),
+    needed: number.nullable().describe("How many similar ones would settle the verdict; null if it is too close."),
+  })
+  .exactOptional()
+  .describe("Present if the verdict is inconclusive because an empirical distribution has few values.");
+const least = z
+  .enum(DISRUPTION_CLASSES)
+  .exactOptional()
+  .describe("The class of disruption for which that share is the least; only where several were seen.");
 
+const ofClass = {
+  objective: number.describe("Seconds."),
+  inModel: z.boolean().describe("False: nothing of that class can happen in the model, so that nothing is decided."),
+  violationsPerYear: estimate,
+  yearWithout: estimate.describe("Probability of a year without a violation."),
+  kept: keptAfter,
+  verdict,
+  fewObservations,
+};
+const disruptionClass = z.enum(DISRUPTION_CLASSES);
+const outOfScope = z
+  .array(disruptionClass)
+  .exactOptional()
+  .describe("Classes of disruption without an objective; only where it is stated by class.");
+const byClass = <Of extends z.ZodType>(of: Of) =>
+  z
+    .partialRecord(disruptionClass, of)
+    .exactOptional()
+    .describe("Each class of disruption that has an objective; only where it is stated by class.");
+
+const rtoOfClass = z.object({ ...ofClass, withinShare: estimate.nullable() });
+
+export const rto = z.object({
+  objective: number.nullable().describe("Seconds; null where it is stated by class."),
+  from: z.enum(["disruption", "declaration"]),
+  at: z
+    .enum(["clients", "server"])
+    .nullable()
+    .describe(
+      "When an outage on a platform is over: its clients are served again, or it serves again; null: no platform.",
+    ),
+  violationsPerYear: estimate,
+  yearWithout: estimate.describe("Probability of a year without a violation."),
+  withinShare: estimate
+    .nullable()
+    .describe("Share of outages within the objective; null when none was seen, or it is stated by class."),
+  kept: keptAfter,
+  least,
+  verdict,
+  fewObservations,
+  byClass: byClass(rtoOfClass),
+  outOfScope,
+});
+
+const losses = {
+  lossPerIncident: quantiles
+    .extend({ max: number.nullable().describe("Null where nothing may be left to recover from: all data.") })
+    .nullable()
+    .describe("Seconds of work; null means are those of all data."),
+  causes: z
+    .partialRecord(
+      z.enum(LOSS_CAUSES),
+      z.object({
+        from: z.enum(["copy", "backup", "logs", "snapshot", "checkpoint", "nothing"]).describe("What is gone back to."),
+        perYear: estimate,
+        longest: number.nullable().describe("Seconds lost at worst; null: all data."),
+        longestByItself: number.optional().describe("The same where no person promotes a copy older than maxLag."),
+      }),
+    )
+    .describe("What loses data, and how much at worst."),
+};
+
+const rpoOfClass = z.object({ ...ofClass, ...losses });
+
+export const rpo = z.object({
+  objective: number.nullable().describe("Seconds; null where it is stated by class."),
+  violationsPerYear: estimate,
+  yearWithout: estimate.describe("Probability of a year without a violation."),
+  ...losses,
+  kept: keptAfter,
+  least,
+  verdict,
+  fewObservations,
+  byClass: byClass(rpoOfClass),
+  outOfScope,
+});
+
+export type Verdict = z.output<typeof verdict>;
+export interface RtoResult extends Filled<typeof rto> {}
+export interface RpoResult extends Filled<typeof rpo> {}
 /** What disruptions of one class are held to, and how it comes out. */
-export interface OfClass {
-  readonly objective: number;
-  /** False: nothing of that class can happen in the model, so that nothing is decided. */
-  readonly inModel: boolean;
-  readonly violationsPerYear: Interval;
-  readonly yearWithout: Interval;
-  /** Share of the incidents that test the objective in which it is met. */
-  readonly kept: Interval;
-  readonly verdict: Verdict;
-  readonly fewObservations?: FewObservations;
-}
-
-export interface RtoOfClass extends OfClass {
-  readonly withinShare: Interval | null;
-}
-
-export interface RpoOfClass extends OfClass {
-  readonly lossPerIncident: RpoResult["lossPerIncident"];
-  readonly causes: RpoResult["causes"];
-}
-
-/** Only where an objective is stated by class: what it states, and the classes that it leaves out. */
-interface ByClass<Of> {
-  readonly byClass?: Readonly<Partial<Record<DisruptionClass, Of>>>;
-  readonly outOfScope?: readonly DisruptionClass[];
-}
-
-export interface RtoResult extends ByClass<RtoOfClass> {
-  /** Null where it is stated by class. */
-  readonly objective: number | null;
-  readonly from: "disruption" | "declaration";
-  /** Where its clock stops on a platform; null without one, where the takeover is what the scenario says it is. */
-  readonly at: "clients" | "server" | null;
-  readonly violationsPerYear: Interval;
-  readonly yearWithout: Interval;
-  readonly withinShare: Interval | null;
-  /** Share of the disruptions after which it is kept, of the class for which it is kept least. */
-  readonly kept: Interval;
-  /** That class, where disruptions of several were seen. */
-  readonly least?: DisruptionClass;
-  readonly verdict: Verdict;
-  readonly fewObservations?: FewObservations;
-}
-
+export interface OfClass extends Filled<z.ZodObject<typeof ofClass>> {}
+export interface RtoOfClass extends Filled<typeof rtoOfClass> {}
+export interface RpoOfClass extends Filled<typeof rpoOfClass> {}
+/** Explains a verdict that is inconclusive because an input rests on few measurements. */
+export type FewObservations = NonNullable<OfClass["fewObservations"]>;
 /** A distribution of what is lost, in seconds. */
-export interface LossQuantiles extends Omit<Quantiles, "max"> {
-  readonly max: number | null;
-}
-
-export interface LossByCause {
-  readonly from: "copy" | "backup" | "logs" | "snapshot" | "checkpoint" | "nothing";
-  readonly perYear: Interval;
-  /** Seconds; null = all data. */
-  readonly longest: number | null;
-  /** Seconds that are lost at worst where no person promotes an older copy; absent = the same. */
-  readonly longestByItself?: number | undefined;
-}
-
-export interface RpoResult extends ByClass<RpoOfClass> {
-  readonly objective: number | null;
-  readonly violationsPerYear: Interval;
-  readonly yearWithout: Interval;
-  /** As of an RTO. */
-  readonly kept: Interval;
-  readonly least?: DisruptionClass;
-  /** Seconds of work; its longest null where nothing may be left to recover from. */
-  readonly lossPerIncident: LossQuantiles | null;
-  /** What loses data, how often a year, what is gone back to, and what that loses at worst. */
-  readonly causes: Readonly<Partial<Record<LossCause, LossByCause>>>;
-  readonly verdict: Verdict;
-  readonly fewObservations?: FewObservations;
-}
+export type LossQuantiles = NonNullable<RpoResult["lossPerIncident"]>;
+export type LossByCause = NonNullable<RpoResult["causes"][LossCause]>;

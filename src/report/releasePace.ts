@@ -1,5 +1,6 @@
 import { alike } from "../input/document/keys.js";
 import { parseRate } from "../input/units/rate.js";
+import { groupBy } from "../kernel/collections.js";
 import { placeText } from "../results/rows.js";
 import type { SloResult } from "../results/slo.js";
 import type { Place } from "../results/sweep.js";
@@ -22,11 +23,8 @@ const MAX_SENTENCES = 6;
 export function describeReleasePace(varied: readonly string[], points: readonly Point[]): string[] {
   const name = varied.find((one) => [alike("changes.deploys"), "deploys"].includes(alike(one)));
   if (name === undefined) return [];
-  const groups = new Map<string, Point[]>();
-  for (const point of points.filter(({ slo }) => slo.target !== null)) {
-    const { [name]: _, ...others } = point.at;
-    groups.set(placeText(others), [...(groups.get(placeText(others)) ?? []), point]);
-  }
+  const withTarget = points.filter(({ slo }) => slo.target !== null);
+  const groups = groupBy(withTarget, ({ at: { [name]: _, ...others } }) => placeText(others));
   if (groups.size > MAX_SENTENCES) return [];
   return [...groups].map(([others, group]) => {
     const sentence = describeGroup(name, group);

@@ -1,6 +1,5 @@
 import { z } from "zod";
-import type { Filled } from "../metrics/forms.js";
-import { estimate, number, text } from "../metrics/forms.js";
+import { estimate, type Filled, number, text } from "../kernel/statistics/schemas.js";
 import { resultSchema } from "./result.js";
 
 const range = z

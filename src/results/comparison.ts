@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { estimate, type Filled, number, text } from "../metrics/forms.js";
+import { estimate, type Filled, number, text } from "../kernel/statistics/schemas.js";
 import { resultSchema } from "./result.js";
 
 /** The answer of `compare`, as `--json` prints it. */

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { NODE_STATES, WHOLE_STATES } from "../cluster/trace/lanes.js";
-import { endless, estimate, type Filled, number, quantiles, text } from "../metrics/forms.js";
+import { endless, estimate, type Filled, number, quantiles, text } from "../kernel/statistics/schemas.js";
 import { resultSchema } from "./result.js";
 
 const { assumptions, settingChanges, warnings } = resultSchema.shape;

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { estimate, type Filled, number, text, texts } from "../metrics/forms.js";
+import { estimate, type Filled, number, text, texts } from "../kernel/statistics/schemas.js";
 
 const tally = { outages: number, downtime: number.describe("Seconds.") };
 const availability = estimate.describe("The mean is what was had; the interval, what it may be in the long run.");

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { type Filled, number, text } from "../metrics/forms.js";
+import { type Filled, number, text } from "../kernel/statistics/schemas.js";
 
 const range = z
   .object({

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { type Filled, number, text } from "../metrics/forms.js";
+import { type Filled, number, text } from "../kernel/statistics/schemas.js";
 
 /** The answer of `nines`, as `--json` prints it. */
 export const ninesSchema = z.object({

@@ -1,11 +1,11 @@
 import { z } from "zod";
 import { DISRUPTION_CLASSES } from "../cluster/disruption/disruptionClass.js";
-import type { Filled } from "../metrics/forms.js";
-import { estimate, number, text, texts } from "../metrics/forms.js";
+import { estimate, type Filled, number, text, texts } from "../kernel/statistics/schemas.js";
 import { OBJECTIVE_NAMES } from "../objectives/registry.js";
+import { verdict } from "../objectives/results.js";
 import { SAFEGUARDS } from "../scenario/prices/safeguardsSchema.js";
 import { environmentSummarySchema, measuresSchema, notCoveredSchema } from "./planEnvironment.js";
-import { resultSchema, verdict } from "./result.js";
+import { resultSchema } from "./result.js";
 import { safeguardsSchema } from "./safeguards.js";
 
 const named = {

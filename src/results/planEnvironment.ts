@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { type Filled, number, text } from "../metrics/forms.js";
+import { type Filled, number, text } from "../kernel/statistics/schemas.js";
 
 /** The environment that a plan assumed, or what a typical one would add. */
 export const environmentSummarySchema = z.object({

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import type { Problem } from "../input/diagnostics/problem.js";
-import { number, text, texts } from "../metrics/forms.js";
+import { number, text, texts } from "../kernel/statistics/schemas.js";
 import { jsonText } from "./json.js";
 import { type Review, reviewSchema } from "./review.js";
 

@@ -1,18 +1,8 @@
 import { z } from "zod";
-import { LOSS_CAUSES } from "../cluster/disruption/dataLoss.js";
-import { DISRUPTION_CLASSES } from "../cluster/disruption/disruptionClass.js";
-import {
-  estimate,
-  type Filled,
-  howFound,
-  insight,
-  number,
-  quantiles,
-  text,
-  texts,
-  yearlyDowntime,
-} from "../metrics/forms.js";
+import { estimate, type Filled, number, quantiles, text, texts } from "../kernel/statistics/schemas.js";
+import { howFound, insight, yearlyDowntime } from "../metrics/forms.js";
 import { FORMS } from "../metrics/list.js";
+import { rpo, rto, verdict } from "../objectives/results.js";
 import { againstHistory } from "./fit.js";
 import { forecast } from "./forecast.js";
 import { sloResultSchema } from "./slo.js";
@@ -34,94 +24,6 @@ const settingChanges = z
     }),
   )
   .describe("Settings that the platform does not use as they were given.");
-
-export const verdict = z.enum(["met", "missed", "undecided"]).meta({ id: "Verdict" });
-
-const keptAfter = estimate.describe("Share of the incidents that test the objective in which it is met.");
-const fewObservations = z
-  .object({
-    count: number.describe("Number of measurements."),
-    needed: number.nullable().describe("How many similar ones would settle the verdict; null if it is too close."),
-  })
-  .exactOptional()
-  .describe("Present if the verdict is inconclusive because an empirical distribution has few values.");
-const least = z
-  .enum(DISRUPTION_CLASSES)
-  .exactOptional()
-  .describe("The class of disruption for which that share is the least; only where several were seen.");
-
-const ofClass = {
-  objective: number.describe("Seconds."),
-  inModel: z.boolean().describe("False: nothing of that class can happen in the model, so that nothing is decided."),
-  violationsPerYear: estimate,
-  yearWithout: estimate.describe("Probability of a year without a violation."),
-  kept: keptAfter,
-  verdict,
-  fewObservations,
-};
-const disruptionClass = z.enum(DISRUPTION_CLASSES);
-const outOfScope = z
-  .array(disruptionClass)
-  .exactOptional()
-  .describe("Classes of disruption without an objective; only where it is stated by class.");
-const byClass = <Of extends z.ZodType>(of: Of) =>
-  z
-    .partialRecord(disruptionClass, of)
-    .exactOptional()
-    .describe("Each class of disruption that has an objective; only where it is stated by class.");
-
-const rto = z.object({
-  objective: number.nullable().describe("Seconds; null where it is stated by class."),
-  from: z.enum(["disruption", "declaration"]),
-  at: z
-    .enum(["clients", "server"])
-    .nullable()
-    .describe(
-      "When an outage on a platform is over: its clients are served again, or it serves again; null: no platform.",
-    ),
-  violationsPerYear: estimate,
-  yearWithout: estimate.describe("Probability of a year without a violation."),
-  withinShare: estimate
-    .nullable()
-    .describe("Share of outages within the objective; null when none was seen, or it is stated by class."),
-  kept: keptAfter,
-  least,
-  verdict,
-  fewObservations,
-  byClass: byClass(z.object({ ...ofClass, withinShare: estimate.nullable() })),
-  outOfScope,
-});
-
-const losses = {
-  lossPerIncident: quantiles
-    .extend({ max: number.nullable().describe("Null where nothing may be left to recover from: all data.") })
-    .nullable()
-    .describe("Seconds of work; null means are those of all data."),
-  causes: z
-    .partialRecord(
-      z.enum(LOSS_CAUSES),
-      z.object({
-        from: z.enum(["copy", "backup", "logs", "snapshot", "checkpoint", "nothing"]).describe("What is gone back to."),
-        perYear: estimate,
-        longest: number.nullable().describe("Seconds lost at worst; null: all data."),
-        longestByItself: number.optional().describe("The same where no person promotes a copy older than maxLag."),
-      }),
-    )
-    .describe("What loses data, and how much at worst."),
-};
-
-const rpo = z.object({
-  objective: number.nullable().describe("Seconds; null where it is stated by class."),
-  violationsPerYear: estimate,
-  yearWithout: estimate.describe("Probability of a year without a violation."),
-  ...losses,
-  kept: keptAfter,
-  least,
-  verdict,
-  fewObservations,
-  byClass: byClass(z.object({ ...ofClass, ...losses })),
-  outOfScope,
-});
 
 const cost = z.object({
   infrastructure: number,

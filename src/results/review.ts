@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { estimate, type Filled, number, text, texts } from "../metrics/forms.js";
+import { estimate, type Filled, number, text, texts } from "../kernel/statistics/schemas.js";
 
 const place = { file: text, line: number };
 

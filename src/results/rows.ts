@@ -1,5 +1,7 @@
 // Answers as one table of designs × places × figures: a run is one row, a comparison one a design, a sweep one a place. A stack has the
 // figures and objectives of a row, and its services beside them. Texts, tables, charts and exit codes ask here.
+
+import { minBy, unique } from "../kernel/collections.js";
 import type { Verdict } from "../objectives/results.js";
 import type { Comparison } from "./comparison.js";
 import type { Estimate, Result } from "./result.js";
@@ -32,14 +34,13 @@ export const placeText = (at: Place): string =>
     .join(", ");
 
 /** What any of the rows says, each text once. */
-export const ofAny = <Of>(rows: readonly Of[], says: (row: Of) => string | readonly string[]): string[] => [
-  ...new Set(rows.flatMap(says)),
-];
+export const ofAny = <Of>(rows: readonly Of[], says: (row: Of) => string | readonly string[]): string[] =>
+  unique(rows.flatMap(says));
 
 /** The row that is down least, by its bound where no outage was seen, and the others whose intervals reach it. */
 export function leastDown<One extends Result>(rows: readonly One[]): { best: One; alike: One[] } {
   const size = (one: One) => downOf(one).mean ?? downOf(one).high;
-  const best = rows.reduce((least, one) => (size(one) < size(least) ? one : least));
+  const best = minBy(rows, size);
   return { best, alike: rows.filter((one) => one !== best && downOf(one).low <= downOf(best).high) };
 }
 

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { type Filled, text } from "../metrics/forms.js";
+import { type Filled, text } from "../kernel/statistics/schemas.js";
 import { SAFEGUARDS } from "../scenario/prices/safeguardsSchema.js";
 
 const name = z.enum(SAFEGUARDS).describe("fencing includes a witness, and storage a replica.");

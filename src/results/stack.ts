@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { estimate, type Filled, number, text, texts } from "../metrics/forms.js";
+import { estimate, type Filled, number, text, texts } from "../kernel/statistics/schemas.js";
 import { FORMS, ofStack } from "../metrics/list.js";
 import { resultSchema } from "./result.js";
 

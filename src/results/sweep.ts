@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { type Filled, text } from "../metrics/forms.js";
+import { type Filled, text } from "../kernel/statistics/schemas.js";
 import { resultSchema } from "./result.js";
 
 /** The answer of `sweep`, as `--json` prints it. */

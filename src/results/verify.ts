@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { endless, type Filled, number, text } from "../metrics/forms.js";
+import { endless, type Filled, number, text } from "../kernel/statistics/schemas.js";
 
 const word = z.union([number, text]);
 const end = endless.exactOptional();

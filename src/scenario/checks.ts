@@ -8,6 +8,7 @@ import { lifeOf } from "../input/distributions/law.js";
 import { defaultsFrom } from "../input/presets/defaults.js";
 import { type Catalogue, namesUnder } from "../input/presets/presets.js";
 import { YEAR } from "../input/units/time.js";
+import { sum } from "../kernel/collections.js";
 import type { WrittenMode } from "./clusterFields.js";
 import { drillFindings } from "./drill/drill.js";
 import { experimentFindings } from "./drill/experimentChecks.js";
@@ -39,15 +40,13 @@ export function totalNodes(
   architectures: Architectures,
 ): number | undefined {
   if (written.nodes !== undefined) return written.nodes;
-  if (written.nodeClasses !== undefined) return total(written.nodeClasses.map(({ count }) => count));
+  if (written.nodeClasses !== undefined) return sum(written.nodeClasses.map(({ count }) => count));
   const { sites = [], network } = written;
-  const placed = total(sites.map(nodesIn)) || total((network?.racks ?? []).map(({ nodes }) => nodes));
+  const placed = sum(sites.map(nodesIn)) || sum((network?.racks ?? []).map(({ nodes }) => nodes));
   if (placed > 0) return placed;
   const name = architectureName(written);
   return Object.hasOwn(architectures, name) ? architectures[name] : undefined;
 }
-
-const total = (counts: readonly number[]): number => counts.reduce((sum, count) => sum + count, 0);
 
 /** A scenario with needs alone asks for a plan, one with a drill alone strikes a platform; until then it is one node. */
 export function architectureName(written: Pick<Written, "architecture">): string {

@@ -1,6 +1,7 @@
 import { type PathPart, type Problem, quote } from "../input/diagnostics/problem.js";
 import { alike } from "../input/document/keys.js";
 import { readYaml } from "../input/yaml/yamlText.js";
+import { isObject, listEntries } from "../kernel/collections.js";
 
 /**
  * Fields given on the command line, in the notation of the file: `{ "objectives.rto": "60s", nodes: "6" }`; an item of a list by its
@@ -99,7 +100,7 @@ function settingsOfNothing(document: unknown, overrides: Overrides): string[] {
 }
 
 function fieldOf(block: unknown, name: string): unknown {
-  return typeof block === "object" && block !== null ? (block as Record<string, unknown>)[name] : undefined;
+  return isObject(block) ? (block as Record<string, unknown>)[name] : undefined;
 }
 
 /** The override that a path lies in, or one that lies in it: its problems belong to the flag. */
@@ -113,13 +114,13 @@ export function overrideOf(path: readonly PathPart[], overrides: Overrides): str
 /** What stands at a path, however its keys are written. */
 const isThere = (data: unknown, path: readonly string[]): boolean =>
   path.reduce((block: unknown, part) => {
-    const entries = typeof block === "object" && block !== null ? Object.entries(block) : [];
+    const entries = listEntries(block);
     return entries.find(([key]) => alike(key) === alike(part))?.[1];
   }, data) !== undefined;
 
 /** A document in which `objectives.rto: 30s` stands at the top for a block in a block, as paths are told and flags lay them over. */
 export function unfolded(data: unknown): unknown {
-  const entries = typeof data === "object" && data !== null ? Object.entries(data) : [];
+  const entries = listEntries(data);
   const paths = entries.filter(([key]) => /^\w+(\.\w+)+$/.test(key));
   if (paths.length === 0) return data;
   const others = Object.fromEntries(entries.filter((entry) => !paths.includes(entry)));
@@ -135,8 +136,7 @@ function withField(data: unknown, [part, ...rest]: readonly string[], value: unk
     const list: unknown[] = Array.isArray(data) ? data : [];
     return list.toSpliced(Number(part), 1, withField(list[Number(part)], rest, value));
   }
-  const block: Record<string, unknown> =
-    typeof data === "object" && data !== null && !Array.isArray(data) ? { ...data } : {};
+  const block: Record<string, unknown> = isObject(data) && !Array.isArray(data) ? { ...data } : {};
   // What is there already goes by the name it has there.
   const name = Object.hasOwn(block, part)
     ? part

@@ -2,14 +2,12 @@ import { nearest } from "../input/diagnostics/nearest.js";
 import { type Finding, type PathPart, quote } from "../input/diagnostics/problem.js";
 import { alike } from "../input/document/keys.js";
 import { type Catalogue, namesUnder } from "../input/presets/presets.js";
+import { listEntries } from "../kernel/collections.js";
 
 interface NamedModes {
   readonly path: readonly PathPart[];
   readonly modes: Readonly<Record<string, unknown>>;
 }
-
-const listEntries = (data: unknown): [string, unknown][] =>
-  typeof data === "object" && data !== null ? Object.entries(data) : [];
 
 /** The keys that lead to a `failures` block, and those whose entries have free names or are numbered. */
 const CONTAINERS = new Set(["node", "stack"]);

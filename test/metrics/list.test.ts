@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { type Estimate, simulate, stack } from "../../src/index.js";
+import { spread } from "../../src/kernel/statistics/schemas.js";
 import type { Shown } from "../../src/metrics/figure.js";
-import { spread } from "../../src/metrics/forms.js";
 import { FIGURES } from "../../src/metrics/list.js";
 import type { Reader } from "../../src/metrics/reader.js";
 

@@ -18,6 +18,7 @@ import { review } from "../../study/review/review.js";
 import { understood as understoodOfStack } from "../../study/stack/stackGrounds.js";
 import { warningsAtSight } from "../../study/warnings.js";
 import { readLines, readText } from "../files.js";
+import type { Flags } from "../flags/given.js";
 import { oneOf, text, yesNo } from "../flags/given.js";
 import { withServiceFlag } from "../flags/scenarioFlags.js";
 import { isForeign } from "../foreign.js";
@@ -53,8 +54,6 @@ export const builder = (yargs: Argv): Argv =>
     .option("json", yesNo("Output:", "print problems and findings as JSON"))
     .option("sarif", text("Output:", "write them to this .sarif file, for code review pages"))
     .example("$0 check corosync.conf cib.xml --rto 30s", "what an expert would say of this cluster");
-
-type Flags = Readonly<Record<string, unknown>>;
 
 const hash = (text: string): string => createHash("sha256").update(text).digest("hex");
 

@@ -6,6 +6,9 @@ import { type Parsed, resolveAmbiguity } from "../../input/units/quantity.js";
 import type { Overrides } from "../../scenario/overrides.js";
 import { printInputWarnings } from "../terminal/warn.js";
 
+/** The parsed flags of a command, by name. */
+export type Flags = Readonly<Record<string, unknown>>;
+
 /** A flag that takes one of some words, in any letters. */
 export const oneOf = <W extends string>(choices: readonly W[]) => ({
   choices,

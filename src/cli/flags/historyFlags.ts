@@ -4,9 +4,8 @@ import { IMPACTS } from "../../importers/outages/history.js";
 import { type HistoryOptions, ROLES } from "../../importers/outages/options.js";
 import { parseThreshold } from "../../importers/outages/severity.js";
 import { DATE_ORDERS } from "../../input/dates/moment.js";
+import type { Flags } from "./given.js";
 import { oneOf, text, yesNo } from "./given.js";
-
-type Flags = Readonly<Record<string, unknown>>;
 
 const GROUP = "History:";
 const FLAGS = {

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { estimate } from "../../metrics/forms.js";
+import { estimate } from "../../kernel/statistics/schemas.js";
 import { compareSchema } from "../../results/comparison.js";
 import { forecast } from "../../results/forecast.js";
 import { planSchema } from "../../results/plan.js";

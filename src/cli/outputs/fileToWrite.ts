@@ -2,9 +2,8 @@ import { accessSync, constants, existsSync, fstatSync, statfsSync, statSync } fr
 import { dirname, extname, join } from "node:path";
 import { inputProblem } from "../../api/inputProblems.js";
 import { quoted } from "../../report/format/groundsText.js";
+import type { Flags } from "../flags/given.js";
 import { isSamePlace, type Place, placeOf, reasonOf } from "./place.js";
-
-type Flags = Readonly<Record<string, unknown>>;
 
 /** Words of a call that name what is read, and flags that name what is written. */
 const READ = ["scenario", "scenarios", "others", "files", "sloFiles", "diff"];

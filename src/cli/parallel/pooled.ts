@@ -7,11 +7,10 @@ import { Kept } from "../../parallel/kept.js";
 import type { Address } from "../../parallel/queue/address.js";
 import { type News, Queue } from "../../parallel/queue/queue.js";
 import { Threads } from "../../parallel/threads.js";
+import type { Flags } from "../flags/given.js";
 import { queueOf, workersOf } from "../flags/poolFlags.js";
 import { reasonOf } from "../outputs/place.js";
 import { joined, newsText, say } from "./queueNews.js";
-
-type Flags = Readonly<Record<string, unknown>>;
 
 /** What a command does. */
 interface Work {

@@ -3,6 +3,7 @@ import { printable } from "../../input/diagnostics/printable.js";
 import { type Pool, pool, resultsOf, type Task, withPool } from "../../kernel/tasks/task.js";
 import { orderOf, sealed } from "../../parallel/order.js";
 import { readText } from "../files.js";
+import type { Flags } from "../flags/given.js";
 import { HISTORY_BESIDE } from "../flags/historyFlags.js";
 import { shardOf } from "../flags/shardFlags.js";
 import { fileToWrite } from "../outputs/fileToWrite.js";
@@ -11,8 +12,6 @@ import { Exit } from "../terminal/exit.js";
 import { endProgress, progressLine } from "../terminal/progress.js";
 import { OF_COMPUTING, withoutFlags, wordsOfCall } from "./call.js";
 import { LARGEST_PART, type Part, partText } from "./part.js";
-
-type Flags = Readonly<Record<string, unknown>>;
 
 /** Flags that name files beside the scenario, or say how to read or draw them: they are given to `merge`. */
 export const OF_MERGE = ["csv", "chart", "dark", "draw", "report", "junit", "evidence", ...Object.keys(HISTORY_BESIDE)];

@@ -5,6 +5,7 @@ import { alike } from "../../input/document/keys.js";
 import { type OtherNames, writingsOfWords } from "../../input/document/synonyms.js";
 import { OTHER_NAMES as PLATFORM_NAMES } from "../../platforms/registry.js";
 import { sparesIn } from "../../scenario/sparesNamed.js";
+import type { Flags } from "../flags/given.js";
 
 /** The long dashes that web pages and word processors make of one or two short ones, or of one of the two. */
 const LONG_DASH = /^-?[\u2010-\u2015\u2212][-\u2010-\u2015\u2212]*(?=\p{L})/u;
@@ -47,8 +48,6 @@ export function requireOnce(flags: Readonly<Record<string, unknown>>): void {
   });
   if (problems.length > 0) throw new InputProblems(problems);
 }
-
-type Flags = Readonly<Record<string, unknown>>;
 
 const isOneOf = (names: readonly string[], others: OtherNames) => {
   const writings = writingsOfWords(names, others);

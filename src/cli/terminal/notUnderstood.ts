@@ -4,8 +4,7 @@ import { nearest } from "../../input/diagnostics/nearest.js";
 import { quote } from "../../input/diagnostics/problem.js";
 import { alike } from "../../input/document/keys.js";
 import { quoted } from "../../report/format/groundsText.js";
-
-type Flags = Readonly<Record<string, unknown>>;
+import type { Flags } from "../flags/given.js";
 
 /** Commands that answer one question at a time, and what to do with several files. */
 const ONE_AT_A_TIME: Readonly<Record<string, string>> = {

@@ -1,4 +1,5 @@
 import { DAY, HOUR, WEEK } from "../../input/units/time.js";
+import { sum, sumBy } from "../../kernel/collections.js";
 
 /** The reward variable that is the share of services down, times the current price of downtime over its peak price. */
 export const PRICED_DOWN = "downAtPeakPrice";
@@ -43,9 +44,8 @@ export function listWeeklySpans({ hours, days }: PriceWindow): [from: number, to
 
 /** The fraction of a part of the week that lies in the window. Times are seconds since the start of work on Monday. */
 export function coverWeekSpan(window: PriceWindow, from: number, to: number): number {
-  const covered = listWeeklySpans(window).reduce(
-    (sum, [start, end]) => sum + Math.max(0, Math.min(to, end) - Math.max(from, start)),
-    0,
+  const covered = sumBy(listWeeklySpans(window), ([start, end]) =>
+    Math.max(0, Math.min(to, end) - Math.max(from, start)),
   );
   return to > from ? covered / (to - from) : 0;
 }
@@ -61,8 +61,7 @@ export const flatShare = ({ windows, byDemand }: PriceProfile): number =>
   windows.reduce((rest, { share }) => rest - share, 1 - byDemand);
 
 /** The arithmetic mean of a list that is not empty. */
-export const average = (values: readonly number[]): number =>
-  values.reduce((sum, value) => sum + value, 0) / values.length;
+export const average = (values: readonly number[]): number => sum(values) / values.length;
 
 /** The price of downtime when every part of it is at its highest, as a multiple of the average price. */
 export function peakPriceFactor(

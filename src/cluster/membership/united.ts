@@ -1,3 +1,4 @@
+import { haveEqualElements } from "../../kernel/collections.js";
 import type { NodeId } from "../ids.js";
 import { joinSwitches } from "../network/fabric.js";
 import { goesByHistory } from "../quorum/quorumSpec.js";
@@ -32,7 +33,9 @@ export function findCutOff(own: GroupsBench): void {
   if (state.whole[0] === 1 || topology.rings > 1 || !needsQuorum(own) || goesByHistory(membership.plan.quorum)) return;
   if (state.partitionOn.includes(1) || state.partitionSeen.includes(1)) return;
   const first = state.able.indexOf(1);
-  if (first < 0 || !areSame(state.wireDown, state.wireSeen) || !areSame(state.portDown, state.portSeen)) return;
+  const isUpToDate =
+    haveEqualElements(state.wireDown, state.wireSeen) && haveEqualElements(state.portDown, state.portSeen);
+  if (first < 0 || !isUpToDate) return;
   joinSwitches(topology, state.wireDown, room.fabric);
   const main = room.fabric[topology.rackOf[first]!]!;
   if (main < 0) return;
@@ -41,11 +44,6 @@ export function findCutOff(own: GroupsBench): void {
   let count = 0;
   for (let node = 0; node < topology.nodes; node++) if (state.islandOf(node) !== 0) count++;
   state.cutOff[0] = count;
-}
-
-function areSame(a: Int32Array, b: Int32Array): boolean {
-  for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false;
-  return true;
 }
 
 /** Would any so many nodes have quorum, without a witness? */

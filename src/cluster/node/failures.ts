@@ -1,4 +1,5 @@
 import type { Activity } from "../../kernel/assembly/part.js";
+import { range, sum } from "../../kernel/collections.js";
 import type { Component } from "../../kernel/model.js";
 import type { Cluster } from "../cluster.js";
 import type { ClusterBench, ClusterPart } from "../clusterPart.js";
@@ -177,7 +178,7 @@ function waysToFail({ plant, faults }: Cluster): WaysToFail {
   const modesOf = classes.map(({ modes }) => modes.length);
   const own = sum(modesOf);
   const brought = [...faults.keys()].filter((fault) => fault >= own && isMode(fault));
-  const ways = classes.map((_, c) => [...range(sum(modesOf.slice(0, c)), modesOf[c]!), ...brought]);
+  const ways = classes.map((_, c) => [...range(modesOf[c]!, sum(modesOf.slice(0, c))), ...brought]);
   const firstOf = ways.map((_, c) => sum(ways.slice(0, c).map(({ length }) => length)));
   const classOf = classes.flatMap(({ count }, c) => new Array<number>(count).fill(c));
   return {
@@ -196,6 +197,3 @@ function waysToFail({ plant, faults }: Cluster): WaysToFail {
     },
   };
 }
-
-const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
-const range = (from: number, count: number): number[] => Array.from({ length: count }, (_, i) => from + i);

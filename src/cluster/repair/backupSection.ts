@@ -3,6 +3,7 @@ import type { Finding } from "../../input/diagnostics/problem.js";
 import { lawOf } from "../../input/distributions/law.js";
 import { law } from "../../input/distributions/lawNotation.js";
 import { block, duration, share } from "../../input/document/fields.js";
+import { minBy } from "../../kernel/collections.js";
 import type { Law } from "../../kernel/distributions/law.js";
 import { section } from "../section.js";
 import { domainNamed, domainNames } from "../site/sitesSection.js";
@@ -55,8 +56,7 @@ export function cleanOf(backup: BackupSpec): Recoverable {
 /** Seconds that are lost at worst. */
 export const oldest = ({ every, takes }: Interval): number => takes + every;
 
-const newest = (copies: readonly Recoverable[]): Recoverable =>
-  copies.reduce((best, copy) => (oldest(copy) < oldest(best) ? copy : best));
+const newest = (copies: readonly Recoverable[]): Recoverable => minBy(copies, oldest);
 
 const schema = block({
   every: duration.optional().describe("From the start of one backup to the start of the next."),

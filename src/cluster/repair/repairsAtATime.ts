@@ -1,4 +1,5 @@
 import { DAY } from "../../input/units/time.js";
+import { sumBy } from "../../kernel/collections.js";
 import type { ClusterSpec, FailureModeSpec } from "../spec.js";
 import type { CalendarSpec } from "./calendar/calendarSection.js";
 
@@ -12,9 +13,8 @@ export function repairsAtATime({ classes, workingHours }: ClusterSpec): number {
   const worked = workingHours ? shareWorked(workingHours) : 1;
   const ofMode = ({ life, repair, aroundTheClock }: FailureModeSpec) =>
     repair.mean / (aroundTheClock ? 1 : worked) / life.mean;
-  const ofNode = (modes: readonly FailureModeSpec[]) =>
-    modes.filter(comesToThem).reduce((sum, mode) => sum + ofMode(mode), 0);
-  return classes.reduce((sum, { count, modes }) => sum + count * ofNode(modes), 0);
+  const ofNode = (modes: readonly FailureModeSpec[]) => sumBy(modes.filter(comesToThem), (mode) => ofMode(mode));
+  return sumBy(classes, ({ count, modes }) => count * ofNode(modes));
 }
 
 /** Does each failure take a crew? Of redundant parts, and where a restart may help, it is not known how often it comes to that. */

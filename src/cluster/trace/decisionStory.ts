@@ -1,3 +1,4 @@
+import { haveEqualElements, sum, sumBy, unique } from "../../kernel/collections.js";
 import type { Cluster } from "../cluster.js";
 import type { ClusterWorld } from "../clusterWorld.js";
 import { isDetected, Reach } from "../membership/isolation/isolationState.js";
@@ -45,7 +46,7 @@ export class DecisionTeller {
   after(activity: string, subject: number, world: ClusterWorld): Told[] {
     const { membership } = world;
     if (!membership) return [];
-    const isSame = same(this.group, membership.seenGroup) && same(this.may, membership.may);
+    const isSame = haveEqualElements(this.group, membership.seenGroup) && haveEqualElements(this.may, membership.may);
     return [
       ...this.window(activity, subject, membership),
       ...this.suspicions(membership),
@@ -105,7 +106,9 @@ export class DecisionTeller {
   private decisions({ nodes: { role } }: ClusterWorld, membership: OfMembership): Told[] {
     const { seenGroup, may } = membership;
     const working = seenGroup.filter((_, node) => role[node]! < Role.LOST);
-    const lowest = [...new Set(working)].filter((group) => group >= 0).sort((a, b) => a - b);
+    const lowest = unique(working)
+      .filter((group) => group >= 0)
+      .sort((a, b) => a - b);
     return lowest.map((group): Told => {
       const members = [...seenGroup.keys()].filter((node) => seenGroup[node] === group);
       const subject = named(members);
@@ -128,7 +131,7 @@ export class DecisionTeller {
         : "it is cut off";
     if (handling?.hasArbiter && policy === "none") return `${handling.platform} can reach it: it goes on`;
     if (policy === "none" || whenLost === "ignore") return "nobody asks for a quorum: it goes on";
-    const sum = members.reduce((count, node) => count + votes[node]!, 0);
+    const sum = sumBy(members, (node) => votes[node]!);
     const counted = `${sum} of ${total} votes${witness ? " and the witness's, if it reaches that" : ""}`;
     let why = counted;
     if (votequorum) why = whyCorosync(votequorum, own.votequorum!, members, holds);
@@ -166,17 +169,13 @@ function named(nodes: readonly number[]): string {
     .join(", ");
 }
 
-function same(a: Int32Array, b: Int32Array): boolean {
-  return a.every((value, i) => value === b[i]);
-}
-
 /** Why a group of a Windows failover cluster has quorum or has none, and what counts from now on. */
 function whyDynamic(votes: DynamicVotes, members: readonly number[], holds: boolean): string {
   const { vote, witnessVote, owed } = votes;
   const witness = witnessVote[0]!;
-  const total = vote.reduce((sum, v) => sum + v, 0) + witness - owed[0]!;
+  const total = sum(vote) + witness - owed[0]!;
   if (!holds) {
-    const own = members.reduce((sum, node) => sum + vote[node]!, 0);
+    const own = sumBy(members, (node) => vote[node]!);
     return `${own} of ${total} ${total === 1 ? "vote" : "votes"} as last counted`;
   }
   const odd = owed[0] === 1 ? ", since one of an even number loses it" : "";

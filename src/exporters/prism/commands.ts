@@ -1,4 +1,5 @@
 import type { Plant } from "../../cluster/plant.js";
+import { unique } from "../../kernel/collections.js";
 import type { CountedFault } from "./faultCounters.js";
 import { freed, hasSpares, joined, onDeclared, onTaken, onTakeoverEnd, type Way, way } from "./ways.js";
 
@@ -29,9 +30,7 @@ export function counterModel(plant: Plant, faults: readonly CountedFault[]): Cou
   const shocks = faults.filter((fault) => fault.strikesAll);
   const commands: Command[] = [];
   const changed = new Set(["act"]);
-  const seen = [
-    ...new Set(["act", ...(spares ? ["sp"] : []), ...shocks.flatMap((shock) => shockFills(shock, spares))]),
-  ];
+  const seen = unique(["act", ...(spares ? ["sp"] : []), ...shocks.flatMap((shock) => shockFills(shock, spares))]);
   for (let i = 0; i < seen.length; i++) {
     for (const ending of endings(plant, faults, seen[i]!)) {
       if (ending.mean === Number.POSITIVE_INFINITY) continue;

@@ -1,6 +1,7 @@
 import type { MembershipPlan } from "../../cluster/membership/membershipPlan.js";
 import type { Plant } from "../../cluster/plant.js";
 import { goesByHistory } from "../../cluster/quorum/quorumSpec.js";
+import { counted } from "../../input/format/said.js";
 
 /** With more racks than this the ways between them, each a term of a formula, are more than one can read. */
 const MOST_RACKS = 4;
@@ -63,9 +64,7 @@ function inTheRacks({ classes, crews }: Plant, { network, quorum }: MembershipPl
   const queues = classes.some(({ modes }) => modes.some(({ needsCrew }) => needsCrew));
   if (queues && sharing.length > 1 && crews < sharing.reduce((sum, { nodes }) => sum + nodes, 0)) {
     const names = sharing.map(({ name }) => name).join(", ");
-    found.push(
-      `racks ${names} share ${crews} ${crews === 1 ? "crew" : "crews"}, and counters do not remember who came first`,
-    );
+    found.push(`racks ${names} share ${counted(crews, "crew")}, and counters do not remember who came first`);
   }
   return found;
 }

@@ -2,6 +2,7 @@ import { majority } from "../../cluster/quorum/majority.js";
 import { said } from "../../input/format/said.js";
 import type { Block } from "../../input/source/block.js";
 import { isLocal, type Place } from "../../input/source/source.js";
+import { sum } from "../../kernel/collections.js";
 import type { Notes } from "../description/notes.js";
 import { assumed, type Change, doesNotStart, type Fields, type Finding, type Value } from "../description/service.js";
 
@@ -17,8 +18,6 @@ export interface Votes {
   /** Of options that are refused or passed over. */
   readonly findings: readonly Finding[];
 }
-
-const sum = (votes: readonly number[]): number => votes.reduce((all, one) => all + one, 0);
 
 export function votesIn(file: Block, nodes: number, notes: Notes): Votes {
   const option = (...path: string[]) => file.get("quorum", ...path);

@@ -1,21 +1,16 @@
 import { majority } from "../../cluster/quorum/majority.js";
 import type { Place } from "../../input/source/source.js";
+import { groupBy, unique } from "../../kernel/collections.js";
 import { assumed, type Change, type Domain, type Fields, type Finding, type Service, type Value } from "./service.js";
 
 /** Things by what they have in common, in the order in which they come. */
-export function groupsOf<T>(all: readonly T[], keyOf: (one: T) => unknown): [T, ...T[]][] {
-  const groups = new Map<unknown, [T, ...T[]]>();
-  for (const one of all) {
-    const key = keyOf(one);
-    if (groups.has(key)) groups.get(key)!.push(one);
-    else groups.set(key, [one]);
-  }
-  return [...groups.values()];
-}
+export const groupsOf = <T>(all: readonly T[], keyOf: (one: T) => unknown): [T, ...T[]][] => [
+  ...groupBy(all, keyOf).values(),
+];
 
 /** "a, b, c, d and 3 more". */
 export function someOf(all: readonly string[]): string {
-  const names = [...new Set(all)];
+  const names = unique(all);
   return names.length > 5 ? `${names.slice(0, 4).join(", ")} and ${names.length - 4} more` : names.join(", ");
 }
 

@@ -67,9 +67,6 @@ export type Amounts = Readonly<Record<(typeof RESOURCES)[number], number>>;
 
 export const amounts = (of: (resource: keyof Amounts) => number): Amounts => ({ cpu: of("cpu"), memory: of("memory") });
 
-export const sumOf = <T>(all: readonly T[], of: (one: T) => number): number =>
-  all.reduce((sum, one) => sum + of(one), 0);
-
 /** Cores or bytes: 250m, 2Gi, 129e6. One that cannot be read is left out, as all else can be told without it. */
 export function quantityOf({ key, text, at }: Tree, notes: Notes): number | undefined {
   if (text === undefined) return undefined;

@@ -1,8 +1,9 @@
 import { either } from "../../input/source/tree.js";
+import { sumBy } from "../../kernel/collections.js";
 import { dealtOut, groupsOf, SOME_ZONES } from "../description/replicas.js";
 import { assumed, type Value } from "../description/service.js";
 import { HOST_LABEL, type Node, ZONE_LABELS, zonesOf } from "./nodes.js";
-import { type Amounts, amounts, RESOURCES, sumOf } from "./objects.js";
+import { type Amounts, amounts, RESOURCES } from "./objects.js";
 import { ANY, confinedTo, fitting, type Rule, rulesOf, SLACK, takes } from "./rules.js";
 import type { Workload } from "./workloads.js";
 
@@ -27,7 +28,7 @@ export function placing(workloads: readonly Workload[], all: readonly Node[]): (
   const asked = new Map(all.map((node) => [node, amounts(() => 0)]));
   const ofDaemons = new Map(asked);
   for (const [{ manifest, replicas, requests }, pool] of pools) {
-    const size = amounts((of) => sumOf(pool, ({ room }) => room[of]));
+    const size = amounts((of) => sumBy(pool, ({ room }) => room[of]));
     const sums = manifest.kind === "DaemonSet" ? ofDaemons : asked;
     for (const node of pool) {
       const pods = (of: keyof Amounts) => (sums === ofDaemons ? 1 : (replicas.value * node.room[of]) / size[of] || 0);
@@ -41,12 +42,12 @@ export function placing(workloads: readonly Workload[], all: readonly Node[]): (
   return (workload) => {
     const { requests, replicas } = workload;
     const [pool, rules] = [pools.get(workload)!, rulesOf(workload)];
-    const free = amounts((of) => sumOf(pool, (node) => roomOf(node)[of] - asked.get(node)![of]));
+    const free = amounts((of) => sumBy(pool, (node) => roomOf(node)[of] - asked.get(node)![of]));
     const forIt = amounts((of) => (free[of] + replicas.value * requests[of]) / pool.length);
     const { nodes, zones } = pool.length > 0 ? listed(workload, pool) : unlisted(workload, rules);
     const exclusive = rules.find(({ force }) => force === "exclusive");
     const apart = exclusive?.isOfZones ? new Set(zonesOf(pool)).size || pool.length : pool.length;
-    const places = exclusive ? apart : sumOf(pool, ({ room }) => fitting(requests, room));
+    const places = exclusive ? apart : sumBy(pool, ({ room }) => fitting(requests, room));
     return {
       pool,
       nodes,

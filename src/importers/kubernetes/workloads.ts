@@ -1,9 +1,10 @@
 import type { Place } from "../../input/source/source.js";
 import { either, type Tree } from "../../input/source/tree.js";
+import { sumBy } from "../../kernel/collections.js";
 import { type Software, softwareOf } from "../description/images.js";
 import type { Notes } from "../description/notes.js";
 import type { Value } from "../description/service.js";
-import { type Amounts, amounts, beside, field, type Manifest, quantityOf, selects, sumOf } from "./objects.js";
+import { type Amounts, amounts, beside, field, type Manifest, quantityOf, selects } from "./objects.js";
 
 /** What keeps pods running, with all that other objects say of it. */
 export interface Workload {
@@ -116,7 +117,7 @@ function requestsOf(pod: Tree, notes: Notes): Amounts {
     const of = (one: Tree) =>
       quantityOf(either(one.get("resources", "requests", resource), one.get("resources", "limits", resource)), notes) ??
       0;
-    return Math.max(sumOf(staying, of), ...first.map(of));
+    return Math.max(sumBy(staying, of), ...first.map(of));
   });
 }
 
@@ -126,7 +127,7 @@ function othersIn(budget: Manifest, one: Manifest, own: readonly Manifest[], all
   const counted = others.filter((other) =>
     selects(budget.spec.get("selector"), templateOf(other).metadata.get("labels")),
   );
-  return sumOf(counted, (other) => scaleOf(other, all, notes).replicas.value);
+  return sumBy(counted, (other) => scaleOf(other, all, notes).replicas.value);
 }
 
 /** Percentages of either kind are rounded up. */

@@ -2,7 +2,7 @@ import { anyMoment } from "../../input/dates/moment.js";
 import { nearest } from "../../input/diagnostics/nearest.js";
 import { quote } from "../../input/diagnostics/problem.js";
 import { Unreadable } from "../../input/source/source.js";
-import { inferColumns } from "./inferColumns.js";
+import { inferColumns, isTime } from "./inferColumns.js";
 import { endsOf, isBareNumber, lengthOf, unitIn } from "./length.js";
 import { DOWN, isTold, NAMES, UP, wordsOfName } from "./names.js";
 import type { Choices } from "./options.js";
@@ -47,8 +47,6 @@ function kindOf(cell: string): Column["holds"] {
   if (isBareNumber(cell)) return "number";
   return cell.length < 40 && lengthOf(cell) !== undefined ? "length" : "text";
 }
-
-const isTime = ({ holds }: Column): boolean => holds === "day" || holds === "clock";
 
 function byName(all: readonly Column[]): Columns {
   // Of `created_at` and `service.created_at` the entry's own.

@@ -52,7 +52,7 @@ export function inferColumns(all: readonly Column[], named: Columns, rows: reado
   };
 }
 
-const isTime = ({ holds }: Column): boolean => holds === "day" || holds === "clock";
+export const isTime = ({ holds }: Column): boolean => holds === "day" || holds === "clock";
 
 /** True of `created` beside `started`; false of a name that only says "date" or "time". */
 const isNamedStart = ({ words }: Column): boolean => NAMES.start.slice(0, -1).some((name) => name.test(words));

@@ -10,14 +10,6 @@ export interface Logic<T> {
   without(a: T, b: T): T;
 }
 
-/** One moment. */
-export const moment: Logic<boolean> = {
-  never: false,
-  either: (a, b) => a || b,
-  both: (a, b) => a && b,
-  without: (a, b) => a && !b,
-};
-
 /** At least `count` (1 or more) of the statements hold. */
 export function atLeast<T>(logic: Logic<T>, count: number, statements: readonly T[]): T {
   // After each statement, held[k]: more than k of those so far hold.

@@ -99,4 +99,4 @@ export function added(a: Interval, b: Interval): Interval {
   return { mean, low: Math.max(0, x + y - below), high: x + y + above, level: Math.min(a.level, b.level) };
 }
 
-const square = (x: number): number => x * x;
+export const square = (x: number): number => x * x;

@@ -66,7 +66,7 @@ export function findMoreSizes(
 
 const countPlaces = ({ scenario }: Candidate): number => scenario.spec.sites?.length ?? 0;
 
-const totalCost = ({ candidate, measured }: Judgement, terms: Terms): number =>
+export const totalCost = ({ candidate, measured }: Judgement, terms: Terms): number =>
   cautious(priceOf(candidate, measured, terms).total);
 
 /** Downtime that is less by under a tenth is no progress toward a missed objective. */

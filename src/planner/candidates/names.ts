@@ -1,3 +1,4 @@
+import { counted } from "../../input/format/said.js";
 import type { CandidateName } from "../../results/plan.js";
 import { formatPractices } from "../environment/practices.js";
 
@@ -23,7 +24,7 @@ export function nameBeside(candidate: CandidateName, other: CandidateName): stri
 
 /** A candidate in words, without its practices. */
 export function nameCluster({ architecture, nodes, copies, repairContract, settings }: CandidateName): string {
-  const count = `${nodes} node${nodes === 1 ? "" : "s"}`;
+  const count = counted(nodes, "node");
   const what = copies > 1 ? `${copies} × ${architecture} of ${count}` : `${architecture} of ${count}`;
   const more = [settings, repairContract === null ? null : `${repairContract} repair`];
   return [what, ...more.filter((words) => words !== null)].join(", ");

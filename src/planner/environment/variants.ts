@@ -1,4 +1,5 @@
 import { YEAR } from "../../input/units/time.js";
+import { minBy } from "../../kernel/collections.js";
 import { remembered } from "../../kernel/remembered.js";
 import { budget } from "../../objectives/budget.js";
 import type { Candidate } from "../candidates/candidates.js";
@@ -65,9 +66,7 @@ function listAffordableVariants(candidate: Candidate, { objectives }: Terms): Ca
 
 /** The affordable variant of a cluster that has the least downtime. */
 export const findStrongestVariant = (candidate: Candidate, terms: Terms): Candidate =>
-  listAffordableVariants(candidate, terms).reduce((best, one) =>
-    one.exposure!.adopted.unavailability < best.exposure!.adopted.unavailability ? one : best,
-  );
+  minBy(listAffordableVariants(candidate, terms), (one) => one.exposure!.adopted.unavailability);
 
 /** The affordable variants in which the environment alone does not break the availability target. */
 export const listPlausibleVariants = (candidate: Candidate, terms: Terms): Candidate[] =>

@@ -2,6 +2,7 @@ import { duration, sum } from "../../input/format/numbers.js";
 import { phrase } from "../../input/format/said.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { YEAR } from "../../input/units/time.js";
+import { maxBy } from "../../kernel/collections.js";
 import { times } from "../../kernel/statistics/estimates.js";
 import type { Decider } from "../../results/plan.js";
 import type { Candidate } from "../candidates/candidates.js";
@@ -50,7 +51,7 @@ function worseThough({ candidates, gauge }: Market, { candidate, measured }: Jud
   if (!larger || gauge.measure(larger).unavailability.low <= measured.unavailability.high) return [];
   const worse = gauge.measure(larger);
   const phases = Object.entries(worse.phases).map(([phase, { mean }]) => ({ phase, lasts: mean ?? 0 }));
-  const { phase, lasts } = phases.reduce((most, one) => (one.lasts > most.lasts ? one : most));
+  const { phase, lasts } = maxBy(phases, ({ lasts }) => lasts);
   const of = (seconds: number) => formatDuration(seconds);
   const text = `${nameOf(larger)} is down longer, ${of(secondsDown(worse))} a year instead of ${of(secondsDown(measured))}: ${of(lasts)} of it in ${phase === "planned" ? "planned work" : phrase(phase)}`;
   return [{ decides: phase, instead: larger.id, text }];

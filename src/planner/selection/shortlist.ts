@@ -1,3 +1,4 @@
+import { groupBy } from "../../kernel/collections.js";
 import { objectiveNamed } from "../../objectives/registry.js";
 import type { Search } from "../../results/plan.js";
 import type { Progress } from "../../study/method/ask.js";
@@ -123,14 +124,11 @@ export const raceOf = (group: readonly Candidate[], terms: Terms, alpha = ALPHA 
 });
 
 function groupsOf(candidates: readonly Candidate[], terms: Terms): Candidate[][] {
-  const groups = new Map<string, Candidate[]>();
-  for (const candidate of candidates) {
-    const key = stated(terms)
+  const getKey = (candidate: Candidate) =>
+    stated(terms)
       .flatMap((name) => objectiveNamed(name).apart?.(candidate) ?? [])
       .join();
-    groups.set(key, [...(groups.get(key) ?? []), candidate]);
-  }
-  return [...groups.values()];
+  return [...groupBy(candidates, getKey).values()];
 }
 
 function cheapestOfEach(candidates: readonly Candidate[]): Candidate[] {

@@ -1,5 +1,6 @@
 import { getOrCompute, remembered } from "../../kernel/remembered.js";
 import { type Candidate, withWay } from "../candidates/candidates.js";
+import { totalCost } from "../candidates/moreSizes.js";
 import { AS_IT_IS, both, type Way } from "../candidates/variants/way.js";
 import type { Document } from "../document.js";
 import { findCluster } from "../environment/cluster.js";
@@ -45,7 +46,7 @@ export function bettered({ candidates, gauge, asked }: Open, terms: Terms, best:
     .map((candidate) => ({ candidate, floor: boundTotalCost(candidate, terms) }))
     .sort((a, b) => a.floor - b.floor);
   for (const { candidate, floor } of byPrice) {
-    const most = found ? totalOf(found, terms) : Number.POSITIVE_INFINITY;
+    const most = found ? totalCost(found, terms) : Number.POSITIVE_INFINITY;
     if (floor >= most) break;
     // Whether a setting pays on the best purchase is checked however many cheaper ones were tried.
     const isBest = best !== null && candidate === findCluster(best.candidate);
@@ -65,13 +66,10 @@ export function bettered({ candidates, gauge, asked }: Open, terms: Terms, best:
       return one ? judge(gauge, choosePractices(gauge, one, terms), terms, isTimed ? "short" : "thorough") : plain;
     };
     const one = fewest(settings, judged, terms);
-    if (one && totalOf(one, terms) < most) found = one;
+    if (one && totalCost(one, terms) < most) found = one;
   }
   return found;
 }
-
-const totalOf = ({ candidate, measured }: Judgement, terms: Terms): number =>
-  cautious(priceOf(candidate, measured, terms).total);
 
 /** A purchase as it stands, and the settings that may mend all that it misses for less than `most` a year; undefined where none do. */
 function worthSetting(asked: Asked, candidate: Candidate, gauge: Gauge, terms: Terms, most: number) {
@@ -89,7 +87,7 @@ function worthSetting(asked: Asked, candidate: Candidate, gauge: Gauge, terms: T
   const plain = judge(gauge, variant, terms, "thorough");
   const helping = open.filter((setting) => mayHelp(setting, plain, terms));
   if (!mendAll(helping, plain.misses)) return undefined;
-  const limit = plain.feasible ? Math.min(most, totalOf(plain, terms)) : most;
+  const limit = plain.feasible ? Math.min(most, totalCost(plain, terms)) : most;
   const settings = helping.filter((setting) => costWith(setting) < limit);
   return settings.length === 0 ? undefined : { plain, settings };
 }
@@ -112,7 +110,7 @@ function fewest(
   for (const setting of settings.toReversed()) {
     const others = kept.filter((one) => one !== setting);
     const without = judged(others);
-    if (!without.feasible || totalOf(without, terms) > totalOf(best, terms)) continue;
+    if (!without.feasible || totalCost(without, terms) > totalCost(best, terms)) continue;
     best = without;
     kept = others;
   }

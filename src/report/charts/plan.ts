@@ -1,7 +1,7 @@
 import { sum } from "../../input/format/numbers.js";
 import { YEAR } from "../../input/units/time.js";
 import { log } from "../../kernel/math/maths.js";
-import type { Filled } from "../../metrics/forms.js";
+import type { Filled } from "../../kernel/statistics/schemas.js";
 import type { capacitySchema } from "../../results/capacity.js";
 import type { planSchema } from "../../results/plan.js";
 import { type Chart, drawing, layer, SMALL, titled, WIDTH } from "./chart.js";

@@ -1,3 +1,4 @@
+import { counted } from "../../input/format/said.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { formatShare } from "../../input/units/share.js";
 import { columns, paintOf, type Style } from "../format/layout.js";
@@ -19,7 +20,7 @@ export function trendText(lines: readonly HistoryLine[], style: Style): string {
     latencyP99 === null ? "" : formatDuration(latencyP99),
     sha256.slice(0, 8),
   ]);
-  const title = `Trend: ${lines.length} drill${lines.length === 1 ? "" : "s"} kept${lines.length > SHOWN ? `, the last ${SHOWN}` : ""}`;
+  const title = `Trend: ${counted(lines.length, "drill")} kept${lines.length > SHOWN ? `, the last ${SHOWN}` : ""}`;
   const head = ["", "played", "ttd", "ttr", "failed", "latency 99 %", "scenario"];
   const told = head.map((_, column) => rows.some((row) => row[column] !== ""));
   const kept = [head, ...rows].map((row) => row.filter((_, column) => told[column]));

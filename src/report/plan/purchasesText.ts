@@ -1,6 +1,7 @@
 import { sum } from "../../input/format/numbers.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { YEAR } from "../../input/units/time.js";
+import { sumBy } from "../../kernel/collections.js";
 import { nameOf } from "../../planner/candidates/names.js";
 import type { Growing, PlanResult, Purchase } from "../../results/plan.js";
 import { columns, listed, paintOf, type Style, wrapped } from "../format/layout.js";
@@ -32,11 +33,8 @@ export function purchasesText(
     total(one, currency),
     due(one, one.perNode ? Math.round(one.quantity * until(0)) : one.quantity),
   ]);
-  const first = purchases.reduce(
-    (money, { quantity, each, perNode }) => money + quantity * each * (perNode ? until(YEAR) : 1),
-    0,
-  );
-  const yearly = purchases.reduce((money, { quantity, each, every }) => money + (quantity * each * YEAR) / every, 0);
+  const first = sumBy(purchases, ({ quantity, each, perNode }) => quantity * each * (perNode ? until(YEAR) : 1));
+  const yearly = sumBy(purchases, ({ quantity, each, every }) => (quantity * each * YEAR) / every);
   const closing = `${sum(first, currency)} in the first year; ${sum(yearly, currency)} a year over the lives of what is bought.`;
   return [
     ...wrapped(`To buy for ${nameOf(candidate)}`, style.width, 2).map((line) => paint.bold(line)),

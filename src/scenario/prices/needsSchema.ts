@@ -21,7 +21,7 @@ import { safeguards } from "./safeguardsSchema.js";
 import { sitesNeeded } from "./sitesNeeded.js";
 import { slaCredit } from "./slaCredit.js";
 
-const PLATFORM_NAMES = Object.keys(PLATFORMS) as [Platform, ...Platform[]];
+export const PLATFORM_NAMES = Object.keys(PLATFORMS) as [Platform, ...Platform[]];
 
 const factor = z.number().min(1).max(1000);
 

@@ -10,6 +10,7 @@ import type { Observation } from "../../solvers/simulation/observers/observation
 import { DEFAULT_ASK } from "../method/ask.js";
 import { replicate } from "../method/replications.js";
 import type { Judged } from "./atRisk.js";
+import { sumUnavailability } from "./environmentOutages.js";
 import { type Cause, forecastProduction } from "./forecast.js";
 import { replaceSpec } from "./withoutEnvironment.js";
 
@@ -31,8 +32,8 @@ export function forecastCluster(
     incidents: figures.incidents,
     unavailability: figures.unavailability,
     serviceUnavailability: figures.perService.unavailability,
-    clusterUnavailability: isModeled || shared.length > 0 ? sumCauses(own) : undefined,
-    presetShare: sumCauses(own) > 0 ? sumCauses(fromPresets) / sumCauses(own) : 1,
+    clusterUnavailability: isModeled || shared.length > 0 ? sumUnavailability(own) : undefined,
+    presetShare: sumUnavailability(own) > 0 ? sumUnavailability(fromPresets) / sumUnavailability(own) : 1,
     simulatedCauses: (isModeled ? causes : simulateAdditions(scenario, observe)).filter(({ cause }) =>
       simulatedCauses.includes(cause),
     ),
@@ -49,14 +50,11 @@ function listCauses({ downtimeByOrigin, perService }: Figures, shared: readonly 
     unavailability: (mean ?? 0) / YEAR,
   }));
   const causes = all.filter(({ cause, unavailability }) => unavailability > 0 && !shared.includes(cause));
-  const ofWhole = sumCauses(causes);
-  const ofService = Math.max(0, (perService.unavailability.mean ?? 0) - (sumCauses(all) - ofWhole));
+  const ofWhole = sumUnavailability(causes);
+  const ofService = Math.max(0, (perService.unavailability.mean ?? 0) - (sumUnavailability(all) - ofWhole));
   const scale = perService.services > 1 ? ofService / ofWhole : 1;
   return causes.map(({ cause, unavailability }) => ({ cause, unavailability: unavailability * scale }));
 }
-
-const sumCauses = (causes: readonly Cause[]): number =>
-  causes.reduce((sum, { unavailability }) => sum + unavailability, 0);
 
 const hasPresetRate = ({ assumptions }: Scenario, cause: string): boolean =>
   assumptions.some(({ what }) => what.endsWith(`.${cause}.life`) || what.endsWith(`.${cause}.every`));

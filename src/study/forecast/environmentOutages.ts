@@ -48,5 +48,5 @@ export const listModeledOutages = ({ environment }: Pick<Scenario, "environment"
   listEnvironmentOutages({ environment: { ...environment, otherOutages: [] } });
 
 /** The share of the time in which any of these outages has the service down. */
-export const sumUnavailability = (outages: readonly EnvironmentOutage[]): number =>
+export const sumUnavailability = (outages: readonly { readonly unavailability: number }[]): number =>
   outages.reduce((sum, { unavailability }) => sum + unavailability, 0);

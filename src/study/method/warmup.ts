@@ -4,6 +4,7 @@ import { SECTIONS } from "../../cluster/sections.js";
 import { domainsAround, innermost } from "../../cluster/site/sitesSpec.js";
 import type { ClusterSpec, FailureModeSpec } from "../../cluster/spec.js";
 import { YEAR } from "../../input/units/time.js";
+import { sumBy, unique } from "../../kernel/collections.js";
 import type { Law } from "../../kernel/distributions/law.js";
 
 const sections = Object.values(SECTIONS);
@@ -72,7 +73,7 @@ function areNodesAlike(spec: ClusterSpec): boolean {
   const isOneRack = (network?.racks.length ?? 1) === 1;
   const around = (domain: number) =>
     domainsAround(sites, domain).map(({ first, end, fails }) => [end - first, fails?.life.mean]);
-  const places = new Set([...new Set(innermost(sites, nodes))].map((domain) => around(domain).join()));
+  const places = new Set(unique(innermost(sites, nodes)).map((domain) => around(domain).join()));
   return isOneRack && !(quorum && goesByHistory(quorum)) && pods === undefined && places.size <= 1;
 }
 
@@ -83,17 +84,14 @@ function areNodesAlike(spec: ClusterSpec): boolean {
 function betweenFailures({ classes, sites = [], nodes, commonCause, disruptions = [] }: ClusterSpec): number {
   const domains = innermost(sites, nodes);
   const shocks = [...(commonCause ? [{ ...commonCause, perNode: commonCause.perNode ?? 1 }] : []), ...disruptions];
-  const shocked = shocks.reduce((sum, { every, perNode = 0 }) => sum + perNode / every.mean, 0);
+  const shocked = sumBy(shocks, ({ every, perNode = 0 }) => perNode / every.mean);
   const kinds = new Map<string, number>();
   let node = 0;
   for (const { name, modes, count } of classes) {
     const moving = modes.filter(({ recovery }) => recovery === "failover");
-    const perSecond = (moving.length > 0 ? moving : modes).reduce((sum, mode) => sum + takesNode(mode), 0);
+    const perSecond = sumBy(moving.length > 0 ? moving : modes, (mode) => takesNode(mode));
     for (const domain of new Set(domains.subarray(node, node + count))) {
-      const struck = domainsAround(sites, domain).reduce(
-        (sum, { fails }) => sum + (fails ? 1 / fails.life.mean : 0),
-        0,
-      );
+      const struck = sumBy(domainsAround(sites, domain), ({ fails }) => (fails ? 1 / fails.life.mean : 0));
       kinds.set(`${name} ${domain}`, perSecond + struck + shocked);
     }
     node += count;

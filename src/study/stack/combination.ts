@@ -1,4 +1,5 @@
 import type { Standing } from "../../cluster/stack/dependencies.js";
+import { sumBy } from "../../kernel/collections.js";
 import type { Diagram, Statement } from "../../kernel/decisionDiagram/diagram.js";
 import { atMostAll, exactly, times } from "../../kernel/statistics/estimates.js";
 import type { Estimate } from "../../results/result.js";
@@ -108,7 +109,7 @@ export class Combination {
   }
 
   private rate(slopes: Float64Array): number {
-    return this.events.reduce((sum, { perYear }, e) => sum + slopes[e]! * middle(perYear), 0);
+    return sumBy(this.events, ({ perYear }, e) => slopes[e]! * middle(perYear));
   }
 
   /** The derivative of how often a statement comes to hold, by the chance of an event. */
@@ -120,7 +121,7 @@ export class Combination {
       return (event) => at(event, 1) - at(event, 0);
     }
     // Σⱼ fⱼ ∂²U/∂uᵢ∂uⱼ is also how the slope of event i changes when all chances move along f.
-    const often = events.reduce((sum, { perYear }) => sum + middle(perYear), 0);
+    const often = sumBy(events, ({ perYear }) => middle(perYear));
     const step =
       (STEP *
         Math.min(
@@ -147,8 +148,7 @@ export class Combination {
   private estimate(mean: number, error: (event: number, side: "low" | "high") => number): Estimate {
     const { level } = this;
     if (level === 1) return exactly(mean);
-    const apart = (side: "low" | "high") =>
-      Math.sqrt(this.events.reduce((sum, _, e) => sum + error(e, side) * error(e, side), 0));
+    const apart = (side: "low" | "high") => Math.sqrt(sumBy(this.events, (_, e) => error(e, side) * error(e, side)));
     return { mean: mean > 0 ? mean : null, low: Math.max(0, mean - apart("low")), high: mean + apart("high"), level };
   }
 }

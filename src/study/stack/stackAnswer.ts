@@ -1,4 +1,5 @@
 import { DISRUPTION_CLASSES } from "../../cluster/disruption/disruptionClass.js";
+import { square } from "../../kernel/statistics/estimates.js";
 import { findObservations } from "../../kernel/statistics/observations.js";
 import { ofStack, toldOf } from "../../metrics/list.js";
 import { replacedLaws } from "../../metrics/replaced.js";
@@ -120,5 +121,3 @@ function meanOutage(down: Estimate, outages: Estimate): Estimate | null {
   const low = Math.max(0, mean * (1 - apart(down.low, outages.high)));
   return { mean, low, high: mean * (1 + apart(down.high, outages.low)), level: Math.min(down.level, outages.level) };
 }
-
-const square = (x: number): number => x * x;

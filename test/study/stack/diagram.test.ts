@@ -3,7 +3,15 @@ import { describe, expect, it } from "vitest";
 import { type Dependencies, type Dependency, endToEnd, standings } from "../../../src/cluster/stack/dependencies.js";
 import { Outlook, Own } from "../../../src/cluster/stack/outlook.js";
 import { Diagram } from "../../../src/kernel/decisionDiagram/diagram.js";
-import { atLeast, type Logic, moment } from "../../../src/kernel/decisionDiagram/logic.js";
+import { atLeast, type Logic } from "../../../src/kernel/decisionDiagram/logic.js";
+
+/** One moment. */
+const moment: Logic<boolean> = {
+  never: false,
+  either: (a, b) => a || b,
+  both: (a, b) => a && b,
+  without: (a, b) => a && !b,
+};
 
 const SERVICES = 5;
 

@@ -1,3 +1,4 @@
+import { range } from "../../../kernel/collections.js";
 import { SERVICE_DOWN } from "../../../kernel/model.js";
 import type { Cluster } from "../../cluster.js";
 import type { ClusterPart } from "../../clusterPart.js";
@@ -58,8 +59,7 @@ export const pricing: ClusterPart = {
   },
 };
 
-const count = (length: number): number[] => Array.from({ length }, (_, i) => i);
-const ALWAYS: Times = { hours: count(24), months: count(12) };
+const ALWAYS: Times = { hours: range(24), months: range(12) };
 
 /** The times of each demand period, followed by the hours of lowest demand. */
 function listPeriods({ periods, plant: { pattern } }: Cluster): Times[] {

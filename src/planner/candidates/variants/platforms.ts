@@ -1,5 +1,6 @@
 import type { Traits } from "../../../cluster/traits.js";
-import { PLATFORMS, type Platform, platformNamed } from "../../../platforms/registry.js";
+import { type Platform, platformNamed } from "../../../platforms/registry.js";
+import { PLATFORM_NAMES } from "../../../scenario/prices/needsSchema.js";
 import type { Document } from "../../document.js";
 import type { Asked } from "../../question.js";
 import { AS_IT_IS, type Varied, type Way } from "./way.js";
@@ -10,13 +11,11 @@ export const onWhichPlatform: Varied = {
   keptBy: "`constraints.platforms`",
 };
 
-const ALL = Object.keys(PLATFORMS) as Platform[];
-
 const runs = (name: Platform, design: Traits): boolean => platformNamed(name).runs.some((trait) => design[trait]);
 
 /** The platforms that the needs name and that run a design; undefined where none are named, or where it takes none. */
 export function platformsFor({ needs }: Asked, design: Traits): readonly Platform[] | undefined {
-  if (!ALL.some((name) => runs(name, design))) return undefined;
+  if (!PLATFORM_NAMES.some((name) => runs(name, design))) return undefined;
   return needs.constraints?.platforms?.filter((name) => runs(name, design));
 }
 

@@ -1,3 +1,4 @@
+import { sum } from "../../../kernel/collections.js";
 import { leavingRates, type Transitions } from "../stateSpace/chain.js";
 import { add, type Complex, product, zeros } from "./complexMatrix.js";
 
@@ -29,8 +30,6 @@ export function lossOverTime(chain: Transitions, loss: Complex, time: number): {
   }
   return { lost, left: Float64Array.from({ length: n }, (_, s) => sum(matrix.re.subarray(s * n, (s + 1) * n))) };
 }
-
-const sum = (values: Float64Array): number => values.reduce((all, x) => all + x, 0);
 
 /** exp(A·step) and what it loses, A being the rates with the losses on the diagonal: Σ (A·step)ᵏ/k! and Σ (A·step)ᵏ/(k+1)! · loss·step. */
 function shortStep(chain: Transitions, leaving: Float64Array, loss: Complex, step: number): [Complex, Complex] {

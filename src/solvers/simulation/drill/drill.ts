@@ -1,5 +1,6 @@
 import { Mark } from "../../../cluster/vocabulary.js";
 import { formatDuration } from "../../../input/units/duration.js";
+import { haveEqualElements } from "../../../kernel/collections.js";
 import type { Model } from "../../../kernel/model.js";
 import { TooMuch } from "../../../kernel/tooMuch.js";
 import type { World } from "../../../kernel/world.js";
@@ -205,7 +206,7 @@ export class DrillReading<W extends World> {
   private look(): void {
     this.recoveries();
     const { row, times, rows, simulation } = this;
-    if (rows.length > 0 && same(row, rows[rows.length - 1]!)) return;
+    if (rows.length > 0 && haveEqualElements(row, rows[rows.length - 1]!)) return;
     if (times.at(-1) === simulation.now) {
       times.pop();
       rows.pop();
@@ -227,11 +228,6 @@ export class DrillReading<W extends World> {
       if (fault.recovered === NEVER && carried >= fault.before) fault.recovered = simulation.now;
     }
   }
-}
-
-function same(a: Float64Array, b: Float64Array): boolean {
-  for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false;
-  return true;
 }
 
 function declared(fault: OpenFault, subject: number, now: number): void {
