@@ -1,5 +1,6 @@
 import { formatProblem } from "../../src/input/diagnostics/problem.js";
-import { plan } from "../../src/planner/plan.js";
+import { named } from "../../src/planner/explanation/judged.js";
+import { chooseAdvice, plan } from "../../src/planner/plan.js";
 import type { PlanResult } from "../../src/results/plan.js";
 import type { Overrides } from "../../src/scenario/overrides.js";
 import { catalogue } from "../scenario/catalogue.js";
@@ -21,8 +22,26 @@ export function freshPlanOf(text: string, overrides: Overrides = {}): PlanResult
   return found;
 }
 
+/** The part of a plan that says which candidate is recommended. */
+export interface PlanChoice {
+  readonly recommendation: Pick<NonNullable<PlanResult["recommendation"]>, "candidate" | "strategy"> | null;
+}
+
+/** Makes the same choice as a full plan, without the sensitivity analysis and the search for relaxations, which take most of the time. */
+export function chooseCandidate(text: string, overrides: Overrides = {}): PlanChoice {
+  const choice = chooseAdvice({
+    text,
+    fileName: "x.yaml",
+    catalogue,
+    overrides: { environment: "none", ...overrides },
+  });
+  if ("problems" in choice) throw new Error(choice.problems.map(formatProblem).join("\n"));
+  const candidate = choice.chosen?.candidate;
+  return { recommendation: candidate ? { candidate: named(candidate), strategy: candidate.strategy } : null };
+}
+
 /** "strategy: architecture × nodes" of the advice, or "nothing". */
-export function advice({ recommendation }: PlanResult): string {
+export function advice({ recommendation }: PlanChoice): string {
   if (!recommendation) return "nothing";
   const { architecture, nodes, copies } = recommendation.candidate;
   return `${recommendation.strategy}: ${copies > 1 ? `${copies} x ` : ""}${architecture} of ${nodes}`;

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import type { Flip, PlanResult } from "../../src/results/plan.js";
-import { advice, freshPlanOf, planOf } from "./ask.js";
+import { advice, chooseCandidate, type PlanChoice, planOf } from "./ask.js";
 
-const idOf = ({ recommendation }: PlanResult) => recommendation?.candidate.id ?? null;
+const idOf = ({ recommendation }: PlanChoice) => recommendation?.candidate.id ?? null;
 const flipOf = (plan: PlanResult, input: Flip["input"], direction: Flip["direction"]): Flip => {
   const found = plan.recommendation?.wouldChangeIf.find((one) => one.input === input && one.direction === direction);
   if (!found) throw new Error(`no flip of ${input} ${direction}`);
@@ -88,7 +88,9 @@ describe("what a plan looks for need not be said", () => {
   });
 
   test("nor that a network joins two or more", { tags: "deep" }, () => {
-    expect(advice(planOf(`network: {}\nneeds: {objectives: {rto: 60s}, ${few}}`))).toBe("ha: active-passive of 2");
+    expect(advice(chooseCandidate(`network: {}\nneeds: {objectives: {rto: 60s}, ${few}}`))).toBe(
+      "ha: active-passive of 2",
+    );
   });
 
   test("nor the load twice: requests queue for the nodes that the needs ask for", { tags: "deep" }, () => {
@@ -117,7 +119,7 @@ describe("what is said to change the advice does so five per cent further", () =
     const plan = planOf(text);
     const { value, to } = flipOf(plan, "availability", direction);
     const asked = (times: number) =>
-      idOf(freshPlanOf(text, { "objectives.availability": `${100 * (1 - (1 - value!) * times)}%` }));
+      idOf(chooseCandidate(text, { "objectives.availability": `${100 * (1 - (1 - value!) * times)}%` }));
     const further = direction === "above" ? 0.95 : 1.05;
     expect(asked(further)).toBe(to);
     expect(asked(1 / further)).toBe(idOf(plan));
@@ -131,7 +133,7 @@ describe("what is said to change the advice does so five per cent further", () =
     // A takeover takes 30 s, and 90 min where a person has to finish it: from 5 % on longer than a restart of 5 min.
     const told = plan.recommendation?.wouldChangeIf.filter(({ input }) => input === "takeoversThatFail") ?? [];
     for (const { value } of told) expect(value).toBeLessThan(0.05);
-    expect(idOf(freshPlanOf(text, { coverage: "94%" }))).toMatch(/restarted-in-place/);
+    expect(idOf(chooseCandidate(text, { coverage: "94%" }))).toMatch(/restarted-in-place/);
   });
 });
 

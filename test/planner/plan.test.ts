@@ -3,7 +3,8 @@ import { describe, expect, test } from "vitest";
 import { plan } from "../../src/planner/plan.js";
 import { planText } from "../../src/report/plan/planText.js";
 import { catalogue } from "../scenario/catalogue.js";
-import { advice, freshPlanOf, planOf } from "./ask.js";
+import { advice, chooseCandidate, freshPlanOf, planOf } from "./ask.js";
+import { listCandidates } from "./safeDesign.js";
 
 /** Few enough candidates to be quick. */
 const FEW =
@@ -29,8 +30,8 @@ describe("what the essay advises", () => {
   test("five similar services get one spare, a single one of them a pair", { tags: "deep" }, () => {
     const text = (count: number) =>
       `coverage: 99.9%\n${needs(`services: [{count: ${count}}]`, "objectives: {rto: 5min}")}`;
-    expect(advice(planOf(text(5)))).toBe("ha: n+1 of 6");
-    expect(advice(planOf(text(1)))).toBe("ha: active-passive of 2");
+    expect(advice(chooseCandidate(text(5)))).toBe("ha: n+1 of 6");
+    expect(advice(chooseCandidate(text(1)))).toBe("ha: active-passive of 2");
   });
 
   test("an RTO of 48 h gets a pair all the same when a minute costs $5000, and the reasons say that money decides", {
@@ -59,7 +60,8 @@ describe("what would change the advice", () => {
     const flip = planOf(base).recommendation?.wouldChangeIf.find(({ input }) => input === "downtimeCost");
     expect(flip?.to).toBe("active-passive/2/next-business-day");
     const at = (factor: number) =>
-      planOf(base, { downtimeCost: `$${((flip?.value ?? 0) * factor).toFixed(9)}/s` }).recommendation?.candidate.id;
+      chooseCandidate(base, { downtimeCost: `$${((flip?.value ?? 0) * factor).toFixed(9)}/s` }).recommendation
+        ?.candidate.id;
     expect(at(0.999)).toBe("backup-and-restore/1/next-business-day");
     expect(at(1.001)).toBe(flip?.to);
   });
@@ -75,7 +77,7 @@ describe("nothing feasible", () => {
     expect(found.obstacle?.excludes).toEqual([{ objective: "rto", candidates: found.candidates.length, unclear: 0 }]);
     const [way] = found.obstacle?.relaxations ?? [];
     expect(way?.objective).toBe("rto");
-    expect(planOf(text, { "objectives.rto": `${way?.value}s` }).recommendation?.candidate.id).toBe(way?.to);
+    expect(chooseCandidate(text, { "objectives.rto": `${way?.value}s` }).recommendation?.candidate.id).toBe(way?.to);
   });
 
   test("a budget too small: over by how much, and the least that is enough", { tags: "deep" }, () => {
@@ -86,7 +88,7 @@ describe("nothing feasible", () => {
     ]);
     // server 12000/5 + power 660 + colocation 900 + backup storage 280 + 20 h at 100 + contract 400
     expect(found.obstacle?.relaxations.find(({ objective }) => objective === "budget")?.value).toBeCloseTo(6640, 6);
-    expect(advice(planOf(text, { "needs.budget": "$6640/y" }))).toBe("dr: backup-and-restore of 1");
+    expect(advice(chooseCandidate(text, { "needs.budget": "$6640/y" }))).toBe("dr: backup-and-restore of 1");
   });
 
   test("where one objective is not enough, two give way, and that is enough", { tags: "deep" }, () => {
@@ -97,7 +99,7 @@ describe("nothing feasible", () => {
       "objectives.rto": `${changes.rto}s`,
       "needs.budget": `$${Math.ceil(changes.budget ?? 0)}/y`,
     };
-    expect(planOf(text, relaxed).recommendation).not.toBeNull();
+    expect(chooseCandidate(text, relaxed).recommendation).not.toBeNull();
   });
 
   test("more nines than anything has: the most there is works", { tags: "deep" }, () => {
@@ -105,7 +107,9 @@ describe("nothing feasible", () => {
     const found = planOf(text);
     const [way] = found.obstacle?.relaxations ?? [];
     expect(way?.objective).toBe("availability");
-    expect(planOf(text, { "objectives.availability": String((way?.value ?? 0) - 1e-9) }).recommendation).not.toBeNull();
+    expect(
+      chooseCandidate(text, { "objectives.availability": String((way?.value ?? 0) - 1e-9) }).recommendation,
+    ).not.toBeNull();
   });
 
   test("an RPO shorter than the backups' interval excludes the rebuild script as it is, and settings may not change", () => {
@@ -144,7 +148,11 @@ describe("what is considered", () => {
 
   test("a repair contract goes with its price list", () => {
     const contracts = (prices: string) =>
-      new Set(planOf(`prices: ${prices}\nneeds: {}`).candidates.map(({ repairContract }) => repairContract));
+      new Set(
+        listCandidates(`prices: ${prices}\nneeds: {}`, { environment: "none" }).candidates.map(
+          ({ repairContract }) => repairContract,
+        ),
+      );
     expect(contracts("cloud")).toEqual(new Set(["cloud-replace"]));
     expect(contracts("own-hardware")).toEqual(new Set(["four-hour", "next-business-day", "spare-on-shelf"]));
   });

@@ -1,8 +1,8 @@
 // @module-tag deep
 
 import { describe, expect, test } from "vitest";
-import type { Flip, PlanResult } from "../../../src/results/plan.js";
-import { freshPlanOf, planOf } from "../ask.js";
+import type { Flip } from "../../../src/results/plan.js";
+import { chooseCandidate, type PlanChoice, planOf } from "../ask.js";
 
 // Few candidates, some with a life of their own: what is asked again and again should be small.
 const questions: Readonly<Record<string, string>> = {
@@ -15,13 +15,13 @@ const questions: Readonly<Record<string, string>> = {
 };
 
 /** What is advised when the input of a flip is `value`, all else as it was. */
-function replanned(text: string, { input }: Flip, value: number): PlanResult {
+function replanned(text: string, { input }: Flip, value: number): PlanChoice {
   const overrides: Record<string, string> =
     input === "rto" ? { "objectives.rto": `${value.toFixed(6)}s` } : { downtimeCost: `$${value.toFixed(9)}/s` };
-  return freshPlanOf(text, overrides);
+  return chooseCandidate(text, overrides);
 }
 
-const idOf = (plan: PlanResult) => plan.recommendation?.candidate.id ?? null;
+const idOf = (plan: PlanChoice) => plan.recommendation?.candidate.id ?? null;
 
 describe.each(Object.entries(questions))("%s", (_, text) => {
   const plan = planOf(text);
@@ -62,8 +62,8 @@ test("a low price is told to a hundredth, in the time in which it was asked", ()
 
 test("the nearest way out works, and a little less of it does not", () => {
   const text = `${questions["a minute, and downtime has a price"]}`;
-  const at = (rto: string) => planOf(text, { "objectives.rto": rto });
-  const [way] = at("20s").obstacle?.relaxations ?? [];
+  const at = (rto: string) => chooseCandidate(text, { "objectives.rto": rto });
+  const [way] = planOf(text, { "objectives.rto": "20s" }).obstacle?.relaxations ?? [];
   expect(way?.objective).toBe("rto");
   expect(idOf(at(`${way?.value}s`))).toBe(way?.to);
   expect(idOf(at(`${(way?.value ?? 0) / 1.03}s`))).toBeNull();

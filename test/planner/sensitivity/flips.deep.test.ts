@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Flip } from "../../../src/results/plan.js";
-import { freshPlanOf } from "../ask.js";
+import { chooseCandidate, freshPlanOf } from "../ask.js";
 import { type Question, question, textOf } from "../properties/smallQuestions.js";
 
 /** What is advised when repairs, or lives, are so many times as long as at the flip. */
@@ -13,7 +13,7 @@ function advisedAt(asked: Question, { input, value }: Flip, factor: number): str
     input === "repairTime"
       ? text.replace(/^repair: .*/m, `repair: ${length}`)
       : text.replace(/life: \{.*?\}/, `life: ${length}`);
-  return freshPlanOf(changed).recommendation?.candidate.id ?? null;
+  return chooseCandidate(changed).recommendation?.candidate.id ?? null;
 }
 
 test("each point at which the advice flips is one: asked again 5 % to either side, it does", () => {
