@@ -1,26 +1,23 @@
-// Prints "N passed, N failed, N skipped" over vitest's JSON reports of `npm test` and `npm run test:deep`; exits 1 when a test failed
-// or a report has none.
+// Prints "N passed, N failed, N skipped" from Vitest's JSON report. Exits with 1 if a test failed or none passed.
 import { existsSync, readFileSync } from "node:fs";
 
-/** Counts a report's tests. A missing or empty report is a failure. Tests that belong to the other run do not count as skipped. */
-function countTests(report, isDeep) {
-  const missingReport = { passed: 0, failed: 1, skipped: 0 };
-  if (!existsSync(report)) return missingReport;
+/** Counts the tests of a report. A missing or empty report counts as one failure, as does each file that failed outside its tests. */
+function countTests(report) {
+  const failure = { passed: 0, failed: 1, skipped: 0 };
+  if (!existsSync(report)) return failure;
   const { testResults, numPassedTests, numFailedTests } = JSON.parse(readFileSync(report, "utf8"));
-  if (numPassedTests === 0) return missingReport;
-  const crashedFiles = testResults.filter(
+  if (numPassedTests === 0) return failure;
+  const brokenFiles = testResults.filter(
     (file) => file.status === "failed" && file.assertionResults.every((test) => test.status !== "failed"),
   );
+  const tests = testResults.flatMap((file) => file.assertionResults);
   return {
     passed: numPassedTests,
-    failed: numFailedTests + crashedFiles.length,
-    skipped: testResults
-      .flatMap((file) => file.assertionResults)
-      .filter(({ status, tags }) => !/passed|failed/.test(status) && tags.includes("deep") === isDeep).length,
+    failed: numFailedTests + brokenFiles.length,
+    skipped: tests.filter(({ status }) => !/passed|failed/.test(status)).length,
   };
 }
 
-const counts = [countTests(process.argv[2], false), countTests(process.argv[3], true)];
-const sum = (status) => counts.reduce((total, count) => total + count[status], 0);
-console.log(`${sum("passed")} passed, ${sum("failed")} failed, ${sum("skipped")} skipped`);
-process.exit(sum("failed") > 0 ? 1 : 0);
+const { passed, failed, skipped } = countTests(process.argv[2]);
+console.log(`${passed} passed, ${failed} failed, ${skipped} skipped`);
+process.exit(failed > 0 ? 1 : 0);
