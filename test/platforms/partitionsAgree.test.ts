@@ -112,7 +112,8 @@ describe("the cluster simulation agrees with the platform drill", () => {
       if (hasTwoWriters !== null) expect(trials.some((trial) => trial.twoWriters)).toBe(hasTwoWriters);
     }
   };
-  const isQuick = ({ name }) => ["patroni", "keepalived", "pacemaker", "vsphere"].includes(name);
+  const isQuick = ({ name, settings }) =>
+    ["patroni", "keepalived", "pacemaker"].includes(name) && Object.keys(settings).length === 0;
   const LONG_TITLE = "on failover, detection and two writers after a long cut: $title";
   it.each(CASES.filter(isQuick))(LONG_TITLE, agreesAfterLongCut);
   it.each(CASES.filter((one) => !isQuick(one)))(LONG_TITLE, { tags: "deep" }, agreesAfterLongCut);

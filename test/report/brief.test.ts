@@ -19,7 +19,7 @@ import { about, exact, missed, nothingSeen, simulated } from "./samples.js";
 
 const PLAIN = { colour: false, width: 100 };
 /** Enough to have figures of every kind, and quick. */
-const QUICK = { ...DEFAULT_ASK, method: "crude" as const, replications: 2, maxEvents: 3_000 };
+const QUICK = { ...DEFAULT_ASK, method: "crude" as const, replications: 2, maxEvents: 3_000, mttfEvents: 1000 };
 
 const folder = (name: string) =>
   readdirSync(join("scenarios", name))

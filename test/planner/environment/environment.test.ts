@@ -39,7 +39,7 @@ describe("on preset failure data", () => {
     expect(brief(planned).trimEnd().split("\n").length).toBeLessThanOrEqual(25);
   });
 
-  it("99.999% is out of reach, and the availability that the plan offers instead can be had", () => {
+  it("99.999% is out of reach, and the availability that the plan offers instead can be had", { tags: "deep" }, () => {
     const { recommendation, obstacle } = plan(askFor("objectives: {availability: 99.999%}"));
     expect(recommendation).toBeNull();
     expect(obstacle!.text).toMatch(/at best the environment alone takes .*region \d+%/);
@@ -110,7 +110,7 @@ describe("practices", () => {
 });
 
 describe("a run of the scenario that a plan writes", () => {
-  it("has its downtime, its growing cost of outages and its SLA credits", () => {
+  it("has its downtime, its growing cost of outages and its SLA credits", { tags: "deep" }, () => {
     const costs =
       "downtimeCost: {flat: $20/min, after: {1h: $60/min}}, slaCredit: {fee: $20k/month, below: {99.99%: 10%, 99.9%: 25%}}";
     const advice = findAdvice(askFor(costs, "", "single"))!;
@@ -129,7 +129,7 @@ describe("a run of the scenario that a plan writes", () => {
     expect(advice.downtimePerYear.mean! / solved).toBeCloseTo(1, 2);
   });
 
-  it("meets its RTO, which covers the cluster alone", () => {
+  it("meets its RTO, which covers the cluster alone", { tags: "deep" }, () => {
     const planned = plan(askFor("objectives: {rto: 2min}", "", "active-active"));
     const { objectives } = simulate(scenarioText(planned)!, {}, { maxEvents: 80_000, exact: { insight: false } });
     expect(objectives.map(({ verdict }) => verdict)).toEqual(["met"]);
@@ -137,7 +137,7 @@ describe("a run of the scenario that a plan writes", () => {
 });
 
 describe("an RTO or RPO without a class", () => {
-  it("lists what it does not cover, at the price that a plan for that class finds", () => {
+  it("lists what it does not cover, at the price that a plan for that class finds", { tags: "deep" }, () => {
     const ask = (rto: string): string =>
       askFor(`objectives: {rto: ${rto}}`, "environment: datacenter", "active-active").replace(
         "prices: cloud",

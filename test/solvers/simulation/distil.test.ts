@@ -63,9 +63,15 @@ function correlation(pairs: readonly Pair[]): number {
   return spread < 1e-9 ? 0 : sum((p) => (p.ttd - mx) * (p.rest - my)) / spread;
 }
 
-/** One fault of each platform is enough for `npm test`. */
+/** `npm test` checks the first fault of these platforms, whose distributions are partly exact and partly sampled. */
+const QUICK_PLATFORMS: readonly Platform[] = ["keepalived", "corosync", "pacemaker", "patroni", "kubernetes", "etcd"];
+
 const cases = (Object.keys(PLATFORMS) as Platform[]).flatMap((platform) =>
-  protocolOf(platform).faults.map((fault, i) => ({ platform, fault, tags: i === 0 ? [] : ["deep"] })),
+  protocolOf(platform).faults.map((fault, i) => ({
+    platform,
+    fault,
+    tags: i === 0 && QUICK_PLATFORMS.includes(platform) ? [] : ["deep"],
+  })),
 );
 
 describe.each(cases)("$platform struck by $fault", ({ platform, fault, tags }) => {

@@ -84,7 +84,7 @@ describe("the production forecast", () => {
       simulate(
         { architecture: "active-passive", ...SIMPLE, objectives },
         {},
-        { replications: 100, method: "crude" },
+        { replications: 100, method: "crude", mttfEvents: 1 },
       ).forecast!.atRisk.map(({ name }) => name);
     expect(atRisk({ availability: "99.99%", rto: "10min" })).toEqual(["availability", "rto"]);
     expect(atRisk({ availability: "99.5%", rto: "2d" })).toEqual([]);

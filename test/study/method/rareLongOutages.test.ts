@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { simulate, solve } from "../../../src/index.js";
+import { simulate } from "../../../src/index.js";
+import { evaluateLongRun } from "../../scenario/answered.js";
 
 /**
  * Most outages are restarts of three seconds, five a year; most of the downtime is two servers in repair at once, every 2 200 years.
@@ -67,7 +68,7 @@ maintenance: [{kind: standstill, every: 91d, takes: 2h}]
 `;
     const short = simulate(text, {}, { method: "crude", replications: 60 });
     expect(short.unplanned.mean).toBeNull();
-    expect(short.unplanned.high).toBeGreaterThan(solve(text).unplanned.mean!);
+    expect(short.unplanned.high).toBeGreaterThan(evaluateLongRun(text, { method: "exact" }).unplanned.mean!);
   });
 
   it("take no more than all the time there is, however little was seen", () => {

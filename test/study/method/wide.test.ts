@@ -18,13 +18,22 @@ it("a chain is not worth a try where it has too many for sure", () => {
   expect(worthTrying(model, 923)).toBeLessThan(8);
 });
 
-it("no chain has fewer states than is said of it", () => {
+/** Asserts that `fewestStates` is a lower bound for random clusters, and returns how many of them were small enough to check. */
+function checkLowerBound(numRuns: number): number {
   const models = fc
-    .sample(randomCluster(OF_ANY_KIND, 5, ["patroni", "kubernetes"]), { seed: 8, numRuns: 120 })
+    .sample(randomCluster(OF_ANY_KIND, 5, ["patroni", "kubernetes"]), { seed: 8, numRuns })
     .filter((text) => check(text).length === 0)
     .map((text) => [text, modelOf(text)] as const)
     .filter(([, model]) => fewestStates(model) > 8 && fewestStates(model) < 300);
-  expect(models.length).toBeGreaterThan(10);
   for (const [text, model] of models)
     expect(() => enumerate(model, { maxStates: fewestStates(model) - 1 }), text).toThrow(TooManyStates);
+  return models.length;
+}
+
+it("the estimated number of states is a lower bound for a few random clusters", () => {
+  expect(checkLowerBound(20)).toBeGreaterThan(1);
+});
+
+it("no chain has fewer states than is said of it", { tags: "deep" }, () => {
+  expect(checkLowerBound(120)).toBeGreaterThan(10);
 });

@@ -1,11 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { questionIn, stackIn } from "../../../src/api/question.js";
-import { plan } from "../../../src/index.js";
+import { chooseAdvice } from "../../../src/planner/plan.js";
 import type { Estimate, Result } from "../../../src/results/result.js";
 import { answer } from "../../../src/study/answer.js";
 import { type Ask, DEFAULT_ASK } from "../../../src/study/method/ask.js";
 import { answerStack } from "../../../src/study/stack/stackAnswer.js";
 import { read } from "../../../src/web/engine/draft.js";
+import { catalogue } from "../../scenario/catalogue.js";
 
 const ASK: Ask = { ...DEFAULT_ASK, method: "crude", replications: 40, mttfEvents: 1_000, level: 0.999 };
 
@@ -102,9 +103,13 @@ objectives: {rto: 60s}`);
 
 describe("the planner counts the same incidents", () => {
   it("and rejects a synchronous second region whose failover works 84% of the time", () => {
-    const { candidates } = plan(`${twoSites("region", `recovery: {${STEPS}}\nreplication: {mode: sync}`)}needs:
+    const text = `${twoSites("region", `recovery: {${STEPS}}\nreplication: {mode: sync}`)}needs:
   objectives: {rto: {region: 2h}}
-  constraints: {architectures: [hot-standby], repairContracts: [four-hour], maxNodes: 2, settings: false}`);
+  constraints: {architectures: [hot-standby], repairContracts: [four-hour], maxNodes: 2, settings: false}`;
+    const choice = chooseAdvice({ text, fileName: "x.yaml", catalogue });
+    if ("problems" in choice) throw new Error(JSON.stringify(choice.problems));
+    const candidates = choice.asTheyAre;
+    expect(choice.chosen).toBeNull();
     expect(candidates.length).toBeGreaterThan(0);
     expect(candidates.filter(({ feasible }) => feasible)).toEqual([]);
   });

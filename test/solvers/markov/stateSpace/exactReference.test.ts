@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { clusterModel } from "../../../../src/cluster/model.js";
 import { DOWN } from "../../../../src/kernel/model.js";
+import { remembered } from "../../../../src/kernel/remembered.js";
 import { levelVector, riseRates } from "../../../../src/solvers/markov/stateSpace/chain.js";
 import { enumerate } from "../../../../src/solvers/markov/stateSpace/enumerate.js";
 import { longRunMean, steadyState } from "../../../../src/solvers/markov/steadyState/steadyState.js";
@@ -18,7 +19,8 @@ describe("the exact reading reproduces the reference models", () => {
       const pi = steadyState(chain);
       const level = (wanted: string) => longRunMean(pi, levelVector(chain, chain.levelNames.indexOf(wanted)));
       const atOther = () => chain.levelNames.indexOf("onRecoverySite");
-      const over = mission(chain, parameters.T * HOUR)!;
+      const solveMission = remembered((level: number) => mission(chain, parameters.T * HOUR, level)!);
+      const over = solveMission(DOWN);
       const figures: Record<string, () => number> = {
         u: () => level("down"),
         u_deg: () => (1 - level("slotsServed") > 0 ? level("down") + level("degraded") : 0),
@@ -34,10 +36,10 @@ describe("the exact reading reproduces the reference models", () => {
         u_bothsites: () => level("bothSitesDown"),
         on_dr: () => level("onRecoverySite"),
         fofreq: () => longRunMean(pi, riseRates(chain, levelVector(chain, atOther()))) * HOUR,
-        nfo: () => mission(chain, parameters.T * HOUR, atOther())!.outages,
+        nfo: () => solveMission(atOther()).outages,
         mttdl: () => meanTimeToFirstOutage(chain, chain.levelNames.indexOf("dataLost")) / HOUR,
-        ploss: () => mission(chain, parameters.T * HOUR, chain.levelNames.indexOf("dataLost"))!.unreliability,
-        p_fo: () => mission(chain, parameters.T * HOUR, atOther())!.unreliability,
+        ploss: () => solveMission(chain.levelNames.indexOf("dataLost")).unreliability,
+        p_fo: () => solveMission(atOther()).unreliability,
       };
       for (const [figure, value] of Object.entries(exact)) {
         expect(Math.abs(figures[figure]!() / value - 1), `${figure} of ${name}`).toBeLessThan(1e-9);

@@ -73,6 +73,9 @@ describe("every way to follow a chain agrees with integers of 900 digits to 1e-9
     ["implicit steps", byImplicitSteps, Number.POSITIVE_INFINITY, 260],
   ];
 
+  /** Reference values by question: all methods get the same questions, and the reference is the slowest part. */
+  const references = new Map<string, number>();
+
   it.each(ways)("%s", (_, elapse, mostJumps, answers) => {
     let answered = 0;
     fc.assert(
@@ -84,7 +87,9 @@ describe("every way to follow a chain agrees with integers of 900 digits to 1e-9
         const found = elapse(chain, time, [reward]);
         if (!found) return;
         answered++;
-        expect(relativeError(found.gained[0], preciseGain(chain, time, reward))).toBeLessThan(1e-9);
+        const key = JSON.stringify([states, edges, earning, time]);
+        if (!references.has(key)) references.set(key, preciseGain(chain, time, reward));
+        expect(relativeError(found.gained[0], references.get(key)!)).toBeLessThan(1e-9);
       }),
       { seed: 10, numRuns: 300 },
     );
