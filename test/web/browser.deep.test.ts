@@ -214,8 +214,14 @@ describe.skipIf(isWithoutBrowser)("the page in Chromium", () => {
         (name) => `drills/${name}`,
       ),
     ];
+    // By default these need millions of events of importance sampling, which other designs cover. Frequent outages let them converge sooner.
+    const slowDesigns = ["orchestrated", "pilot-light", "warm-standby", "hot-standby", "multi-site"];
+    const releases = "disruptions: [{kind: release, every: 30d, found: 5min, mended: 1h}]\n";
     const texts = [
-      ...ARCHITECTURES.map(({ name }, seed) => [name, `architecture: ${name}\nseed: ${seed}\n`]),
+      ...ARCHITECTURES.map(({ name }, seed) => [
+        name,
+        `architecture: ${name}\nseed: ${seed}\n${slowDesigns.includes(name) ? releases : ""}`,
+      ]),
       ...Object.entries(platforms).map(([name, design]) => [
         name,
         `architecture: ${design}\nplatform: {name: ${name}}\n`,
