@@ -18,6 +18,7 @@ import {
   askFrom,
   type Given,
   questionFrom,
+  requireAccepted,
   ScenarioError,
   stackFrom,
   textOf,
@@ -70,9 +71,9 @@ export function compare(scenarios: readonly Given[], overrides: Overrides = {}, 
 /** Recommends what to buy for the `needs:` of a scenario, and says why. @throws ScenarioError */
 export function plan(scenario: Given, overrides: Overrides = {}): PlanResult {
   const text = textOf(scenario);
-  const planned = planFor({ text, fileName: "scenario", catalogue: loadCatalogue(), overrides: textsIn(overrides) });
-  if ("problems" in planned) throw new ScenarioError(planned.problems);
-  return planned;
+  return requireAccepted(
+    planFor({ text, fileName: "scenario", catalogue: loadCatalogue(), overrides: textsIn(overrides) }),
+  );
 }
 
 /** Everything that is wrong with a scenario, what does not fit its design included; empty when it can be answered. Never throws. */
@@ -93,9 +94,7 @@ export function verify(scenario: Given, seeds?: readonly string[], ask: Partial<
   const how = verifyingAsk(askFrom(ask), ask.maxEvents ?? DEFAULT_ASK.maxEvents);
   const { scenario: asked } = understood(scenario, {});
   if (asked.expect.length === 0) throw wrongArgument("scenario", "has nothing to verify (expect:)");
-  const found = verifying({ text: textOf(scenario), fileName: "scenario", seeds, ask: how }).run();
-  if ("problems" in found) throw new ScenarioError(found.problems);
-  return found;
+  return requireAccepted(verifying({ text: textOf(scenario), fileName: "scenario", seeds, ask: how }).run());
 }
 
 /**

@@ -7,7 +7,7 @@ import { ENVIRONMENTS, type EnvironmentName } from "../scenario/environment/envi
 import { importSystem } from "../study/review/imported.js";
 import { review } from "../study/review/review.js";
 import { loadCatalogue } from "./catalogue.js";
-import { ScenarioError, wrongArgument } from "./given.js";
+import { listFiles, requireAccepted, wrongArgument } from "./given.js";
 
 /** The texts of a system's own files by their names: `{ "patroni.yml": text }`. */
 export type Files = Readonly<Record<string, string>>;
@@ -32,13 +32,7 @@ export function reviewFiles(files: Files, rto?: string): Review {
 }
 
 function systemFrom(files: Files): System {
-  const given = typeof files === "object" && files !== null ? Object.entries(files) : [];
-  if (given.length === 0 || given.some(([, text]) => typeof text !== "string"))
-    throw wrongArgument("files", 'give the text of each by its name (such as { "patroni.yml": text })');
-  const system = systemIn(
-    given.map(([file, text]) => sourceOf(file, text)),
-    loadCatalogue(),
-  );
-  if ("problems" in system) throw new ScenarioError(system.problems);
-  return system;
+  const given = listFiles(files, "files", 'give the text of each by its name (such as { "patroni.yml": text })');
+  const sources = given.map(([file, text]) => sourceOf(file, text));
+  return requireAccepted(systemIn(sources, loadCatalogue()));
 }

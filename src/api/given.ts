@@ -1,5 +1,6 @@
 import { nearest } from "../input/diagnostics/nearest.js";
-import { formatProblem, type Problem, quote } from "../input/diagnostics/problem.js";
+import { formatProblem, type InvalidInput, type Problem, quote } from "../input/diagnostics/problem.js";
+import { isObject, listEntries } from "../kernel/collections.js";
 import type { Overrides } from "../scenario/overrides.js";
 import { readScenario } from "../scenario/readScenario.js";
 import type { Question } from "../study/answer.js";
@@ -54,15 +55,11 @@ export function textsIn(overrides: Overrides): Overrides {
 
 /** A scenario that was read. @throws ScenarioError naming every problem. */
 export function understood(given: Given, overrides: Overrides) {
-  const read = readScenario(textOf(given), "scenario", loadCatalogue(), textsIn(overrides));
-  if ("problems" in read) throw new ScenarioError(read.problems);
-  return read;
+  return requireAccepted(readScenario(textOf(given), "scenario", loadCatalogue(), textsIn(overrides)));
 }
 
 /** The scenario and its design. @throws ScenarioError with what does not fit the design too. */
-export function questionFrom(given: Given, overrides: Overrides): Question {
-  return asked(questionIn, given, overrides);
-}
+export const questionFrom = (given: Given, overrides: Overrides): Question => asked(questionIn, given, overrides);
 
 /** The stack of a scenario. @throws ScenarioError with what does not fit the designs in it too */
 export function stackFrom(given: Given, overrides: Overrides): StackQuestion {
@@ -99,8 +96,8 @@ const FIELDS: Readonly<Record<keyof Ask, Test>> = {
   maxEvents: whole(1),
   mttfEvents: whole(1),
   level: aShare,
-  exact: [(x) => typeof x === "object" && x !== null, "an object"],
-  effort: [(x) => typeof x === "object" && x !== null, "an object"],
+  exact: [isObject, "an object"],
+  effort: [isObject, "an object"],
   progress: aFunction,
   goOn: aFunction,
   left: aFunction,
@@ -127,4 +124,17 @@ export function askFrom(given: Partial<Ask>): Ask {
     throw new ScenarioError([{ file: "ask", path: "replications", value: given.replications, message }]);
   }
   return { ...DEFAULT_ASK, ...Object.fromEntries(said) };
+}
+
+/** Returns the result of a reader to a caller of the library. @throws ScenarioError if the reader rejected its input. */
+export function requireAccepted<Result extends object>(result: Result | InvalidInput): Result {
+  if ("problems" in result) throw new ScenarioError(result.problems);
+  return result;
+}
+
+/** Lists files given as `{ name: text }`. @throws ScenarioError with `hint` if there are none or one is not text. */
+export function listFiles(files: unknown, argument: string, hint: string): [name: string, text: string][] {
+  const entries = listEntries(files);
+  if (entries.length === 0 || entries.some(([, text]) => typeof text !== "string")) throw wrongArgument(argument, hint);
+  return entries as [string, string][];
 }

@@ -11,7 +11,7 @@ import { type Observed, observedIn } from "../study/history/observed.js";
 import type { Ask } from "../study/method/ask.js";
 import { simulate, stack } from "./answers.js";
 import type { Files } from "./files.js";
-import { type Given, ScenarioError, understood, wrongArgument } from "./given.js";
+import { type Given, listFiles, requireAccepted, understood, wrongArgument } from "./given.js";
 
 const OPTIONS = [
   "since",
@@ -57,16 +57,10 @@ export function compareWithHistory(
 }
 
 function observe(history: string | Files, options: HistoryOptions, serviceHours?: ServiceHours): Observed {
-  const files = Object.entries(typeof history === "string" ? { history } : (history ?? {}));
-  if (files.length === 0 || files.some(([, text]) => typeof text !== "string"))
-    throw wrongArgument("history", 'give its text, or that of each file by its name (such as { "outages.csv": text })');
+  const hint = 'give its text, or that of each file by its name (such as { "outages.csv": text })';
+  const files = listFiles(typeof history === "string" ? { history } : history, "history", hint);
   if (options === null || Object.keys(options).some((key) => !OPTIONS.includes(key)))
     throw wrongArgument("options", `can be ${OPTIONS.join(", ")}`);
-  const observed = observedIn(
-    files.map(([file, text]) => sourceOf(file, text)),
-    options,
-    { findTimeZone: findFixedZone, serviceHours },
-  );
-  if ("problems" in observed) throw new ScenarioError(observed.problems);
-  return observed;
+  const sources = files.map(([file, text]) => sourceOf(file, text));
+  return requireAccepted(observedIn(sources, options, { findTimeZone: findFixedZone, serviceHours }));
 }

@@ -1,4 +1,4 @@
-import type { Problem } from "../input/diagnostics/problem.js";
+import type { InvalidInput, Problem } from "../input/diagnostics/problem.js";
 
 /** Thrown to end a command because of what a person wrote: every problem at once, exit code 2. */
 export class InputProblems extends Error {
@@ -43,4 +43,10 @@ export async function eachAwaited<Found extends unknown[]>(
 /** One problem with a flag or a file as a whole. */
 export function inputProblem(file: string, message: string, suggestion?: string): InputProblems {
   return new InputProblems([{ file, path: "", message, suggestion }]);
+}
+
+/** Returns the result of a reader. @throws InputProblems if the reader rejected its input. */
+export function requireValid<Result extends object>(result: Result | InvalidInput): Result {
+  if ("problems" in result) throw new InputProblems(result.problems);
+  return result;
 }

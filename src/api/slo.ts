@@ -2,7 +2,7 @@ import { findSlos } from "../importers/slo/definitions.js";
 import { type ImportedSlo, selectSlo } from "../importers/slo/select.js";
 import { sourceOf, Unreadable } from "../input/source/source.js";
 import type { Files } from "./files.js";
-import { ScenarioError, wrongArgument } from "./given.js";
+import { listFiles, requireAccepted, ScenarioError, wrongArgument } from "./given.js";
 
 /**
  * Reads an availability SLO from Sloth, Pyrra or OpenSLO files.
@@ -11,9 +11,7 @@ import { ScenarioError, wrongArgument } from "./given.js";
  * @example simulate({ architecture: "active-passive", slo: importSlo({ "sloth.yml": text }).slo }).slo
  */
 export function importSlo(files: Files, name?: string): ImportedSlo {
-  const given = typeof files === "object" && files !== null ? Object.entries(files) : [];
-  if (given.length === 0 || given.some(([, text]) => typeof text !== "string"))
-    throw wrongArgument("files", 'give the text of each by its name (such as { "sloth.yml": text })');
+  const given = listFiles(files, "files", 'give the text of each by its name (such as { "sloth.yml": text })');
   const definitions = given.flatMap(([file, text]) => {
     try {
       const found = findSlos(sourceOf(file, text));
@@ -23,8 +21,7 @@ export function importSlo(files: Files, name?: string): ImportedSlo {
     }
     throw wrongArgument(file, "is not a Sloth, Pyrra or OpenSLO file");
   });
-  const selection = selectSlo(definitions, name === undefined ? undefined : String(name), "name");
-  if ("problems" in selection) throw new ScenarioError(selection.problems);
+  const selection = requireAccepted(selectSlo(definitions, name === undefined ? undefined : String(name), "name"));
   if ("none" in selection) throw wrongArgument(Object.keys(files).join(", "), selection.none);
   return selection;
 }

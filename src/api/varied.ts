@@ -1,24 +1,17 @@
 import { atBothEnds, worstOf } from "../input/presets/presetEnds.js";
 import type { Catalogue } from "../input/presets/presets.js";
-import type { ScenarioRead } from "../scenario/readScenario.js";
 import { assumptionsOf, type Question } from "../study/answer.js";
 import type { Varied } from "../study/inputUncertainty.js";
 import { loadCatalogue } from "./catalogue.js";
-import { InputProblems } from "./inputProblems.js";
+import { requireValid } from "./inputProblems.js";
 import { questionIn, type Understood } from "./question.js";
-
-/** What was read. @throws InputProblems */
-export function understood(read: ScenarioRead): Understood {
-  if ("problems" in read) throw new InputProblems(read.problems);
-  return read;
-}
 
 /** The same question with the presets that it leans on elsewhere in their ranges: all at one end, all at the other, and one at a time. */
 export function varied(question: Question, read: Understood): Varied {
   const uncertain = uncertainOf(question);
   const catalogue = loadCatalogue();
   const { good, bad } = atBothEnds(catalogue, uncertain);
-  const withPresets = (presets: Catalogue) => questionIn(understood(read.withPresets(presets)));
+  const withPresets = (presets: Catalogue) => questionIn(requireValid(read.withPresets(presets)));
   return {
     asked: question,
     ends: uncertain.length === 0 ? null : { good: withPresets(good), bad: withPresets(bad) },

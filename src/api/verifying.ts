@@ -1,4 +1,4 @@
-import type { Problem } from "../input/diagnostics/problem.js";
+import type { InvalidInput } from "../input/diagnostics/problem.js";
 import { task } from "../kernel/tasks/task.js";
 import { plan } from "../planner/plan.js";
 import type { Check } from "../results/verify.js";
@@ -7,9 +7,8 @@ import type { Ask } from "../study/method/ask.js";
 import { checkExpectations } from "../study/verify/verify.js";
 import { verifyDrill, verifyExperiment, verifyScenario, verifyStack } from "../study/verify/verifyScenario.js";
 import { loadCatalogue } from "./catalogue.js";
-import { InputProblems, inputProblem, problemsIn } from "./inputProblems.js";
+import { inputProblem, problemsIn, requireValid } from "./inputProblems.js";
 import { questionIn, stackIn } from "./question.js";
-import { understood } from "./varied.js";
 
 /** The text of a scenario, and how it is verified. */
 interface Verifying {
@@ -21,7 +20,7 @@ interface Verifying {
 }
 
 /** What a scenario expects, held against the drill, the plan, the experiment or the figures it asks for; or what is wrong with it. */
-export const verifying = task("verify", (about: Verifying): Check[] | { readonly problems: readonly Problem[] } => {
+export const verifying = task("verify", (about: Verifying): Check[] | InvalidInput => {
   try {
     return checksOf(about);
   } catch (error) {
@@ -31,15 +30,14 @@ export const verifying = task("verify", (about: Verifying): Check[] | { readonly
 
 function checksOf({ text, fileName, seeds, ask }: Verifying): Check[] {
   const catalogue = loadCatalogue();
-  const read = understood(readScenario(text, fileName, catalogue));
+  const read = requireValid(readScenario(text, fileName, catalogue));
   const asked = read.scenario;
   const { drill, needs, expect, seed } = asked;
   if (expect.length === 0 && !needs)
     throw inputProblem(fileName, "has nothing to verify", "add expect: with figures and their values");
   if (drill) return verifyDrill(asked, drill, seeds ?? [seed]);
   if (needs) {
-    const planned = plan({ text, fileName, catalogue, overrides: {} });
-    if ("problems" in planned) throw new InputProblems(planned.problems);
+    const planned = requireValid(plan({ text, fileName, catalogue, overrides: {} }));
     return checkExpectations(expect, planned, null);
   }
   const stack = stackIn(read);

@@ -6,6 +6,7 @@ import { nearest } from "../input/diagnostics/nearest.js";
 import type { Problem } from "../input/diagnostics/problem.js";
 import { readCatalogue } from "../input/presets/presets.js";
 import { normalizeLineEnds, type Source, sourceOf } from "../input/source/source.js";
+import { attempt } from "../kernel/attempt.js";
 import { writeWhole } from "./outputs/write.js";
 
 /** Reads and checks `models/` and keeps what it found for `loadCatalogue`: a step of the build. */
@@ -101,23 +102,14 @@ const tooLong = (file: string, length: number | string) =>
 /** The name in the same folder that is nearest to one that is not there. */
 function similarFile(file: string): string | undefined {
   const folder = dirname(file);
-  const meant = nearest(basename(file), namesIn(folder));
+  const meant = nearest(basename(file), namesIn(folder) ?? []);
   return meant === undefined ? undefined : join(folder, meant);
 }
 
 /** The first file of a folder with an ending. */
 function neighbour(folder: string, ending: string): string | undefined {
-  const first = namesIn(folder).find((name) => name.endsWith(ending));
+  const first = namesIn(folder)?.find((name) => name.endsWith(ending));
   return first === undefined ? undefined : join(folder, first);
-}
-
-/** What is in a folder; nothing when that cannot be told. */
-function namesIn(folder: string): string[] {
-  try {
-    return readdirSync(folder).sort();
-  } catch {
-    return [];
-  }
 }
 
 /** What a byte order mark says of the text after it; without one it is UTF-8. */
@@ -146,3 +138,6 @@ export function decoded(bytes: Uint8Array, file: string): string {
     throw new InputProblems([{ file, line: before.length, column, path: "", message }]);
   }
 }
+
+/** The sorted names in a folder; undefined if it is not a folder or cannot be read. */
+export const namesIn = (folder: string): string[] | undefined => attempt(() => readdirSync(folder).sort());

@@ -4,7 +4,7 @@ import { inputProblem } from "../api/inputProblems.js";
 import { mentionsSloFormat } from "../importers/slo/recognize.js";
 import { hasTelltaleKey, resemblesScenario } from "../scenario/recognize.js";
 import { readSource } from "./files.js";
-import { textsOf } from "./flags/given.js";
+import { type Flags, textsOf } from "./flags/given.js";
 import type { About } from "./imported.js";
 import { readSloFile } from "./sloFiles.js";
 
@@ -36,7 +36,7 @@ export async function furtherFiles(words: readonly string[]): Promise<string[]> 
 }
 
 /** Lets the files of other programs that a call names read as scenarios. @returns what was understood of each. @throws InputProblems */
-export async function takeForeign(flags: Readonly<Record<string, unknown>>, about: About): Promise<string[]> {
+export async function takeForeign(flags: Flags, about: About): Promise<string[]> {
   const understood: string[] = [];
   const scenarios = [...textsOf(flags.scenario), ...textsOf(flags.others)];
   for (const file of scenarios) {

@@ -1,8 +1,9 @@
-import { InputProblems } from "../api/inputProblems.js";
+import { requireValid } from "../api/inputProblems.js";
 import type { HistoryOptions } from "../importers/outages/options.js";
 import { findFixedZone, parseOffset, type TimeZone } from "../input/dates/timeZone.js";
 import type { Source } from "../input/source/source.js";
 import { DAY } from "../input/units/time.js";
+import { attempt } from "../kernel/attempt.js";
 import { getOrCompute } from "../kernel/remembered.js";
 import type { ServiceHours } from "../objectives/availability.js";
 import type { Result } from "../results/result.js";
@@ -15,9 +16,7 @@ import { historyOptionsOf } from "./flags/historyFlags.js";
 
 /** @throws InputProblems */
 export function observedOf(sources: readonly Source[], options: HistoryOptions, serviceHours?: ServiceHours): Observed {
-  const observed = observedIn(sources, options, { findTimeZone, serviceHours });
-  if ("problems" in observed) throw new InputProblems(observed.problems);
-  return observed;
+  return requireValid(observedIn(sources, options, { findTimeZone, serviceHours }));
 }
 
 /** Warns on stderr where the period ends in the future. The result itself never depends on today's date. */
@@ -49,12 +48,8 @@ function findTimeZone(name: string): TimeZone | undefined {
   if (fixed) return fixed;
   // Intl takes abbreviations for other zones than most people do: BST is Bangladesh.
   if (!name.includes("/")) return undefined;
-  let format: Intl.DateTimeFormat;
-  try {
-    format = new Intl.DateTimeFormat("en-US", { timeZone: name, timeZoneName: "longOffset" });
-  } catch {
-    return undefined;
-  }
+  const format = attempt(() => new Intl.DateTimeFormat("en-US", { timeZone: name, timeZoneName: "longOffset" }));
+  if (!format) return undefined;
   const lookUp = (moment: number): number =>
     parseOffset(
       format
@@ -63,9 +58,7 @@ function findTimeZone(name: string): TimeZone | undefined {
         .at(-1)!,
     ) ?? 0;
   const midnights = new Map<number, number>();
-  const atMidnight = (day: number): number => {
-    return getOrCompute(midnights, day, () => lookUp(day * DAY));
-  };
+  const atMidnight = (day: number): number => getOrCompute(midnights, day, () => lookUp(day * DAY));
   return {
     name,
     offsetAt(moment) {

@@ -1,5 +1,5 @@
 import { loadCatalogue } from "../api/catalogue.js";
-import { InputProblems, inputProblem } from "../api/inputProblems.js";
+import { inputProblem, requireValid } from "../api/inputProblems.js";
 import type { Finding, Service } from "../importers/description/service.js";
 import { architectureOf, changed, nodesOf, summaryOf } from "../importers/scenarioOf.js";
 import { type System, systemIn } from "../importers/system.js";
@@ -21,8 +21,7 @@ export type About = "stack" | "cluster" | "platform" | "needs";
 
 /** What files describe together, or only the service of that name. @throws InputProblems */
 export function systemOf(files: readonly string[], service?: unknown): System {
-  const system = systemIn(files.map(readSource), loadCatalogue());
-  if ("problems" in system) throw new InputProblems(system.problems);
+  const system = requireValid(systemIn(files.map(readSource), loadCatalogue()));
   return service === undefined ? system : { ...system, services: [named(system, String(service))], aside: [] };
 }
 

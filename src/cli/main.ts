@@ -6,7 +6,7 @@ import { formatProblem, quote } from "../input/diagnostics/problem.js";
 import { TooMuch } from "../kernel/tooMuch.js";
 import { quoted } from "../report/format/groundsText.js";
 import { forgetFiles, placedRight, STDIN } from "./files.js";
-import { knownFlags } from "./flags/given.js";
+import { type Flags, knownFlags } from "./flags/given.js";
 import { withPoolFlags } from "./flags/poolFlags.js";
 import { furtherFiles, takeForeign } from "./foreign.js";
 import type { About } from "./imported.js";
@@ -54,8 +54,8 @@ interface Command {
   readonly isLong?: boolean;
   readonly builder: (yargs: Argv) => Argv;
   /** Reads its flags and files, and does nothing yet. @throws InputProblems */
-  readonly asked?: (flags: Record<string, unknown>) => Promise<unknown>;
-  readonly handler: (flags: Record<string, unknown>) => Promise<number>;
+  readonly asked?: (flags: Flags) => Promise<unknown>;
+  readonly handler: (flags: Flags) => Promise<number>;
 }
 
 /** Runs the command line and sets the exit code. Never throws. */
@@ -113,7 +113,7 @@ async function obey(words: readonly string[], queue: string | undefined): Promis
   for (const { command, describe, about = "cluster", isLong, builder: own, asked, handler } of commands) {
     const builder = (parser: Argv) => (isLong ? withPoolFlags(own(parser)) : own(parser));
     const read = (parser: Argv) => (helpAsked(words) ? builder(parser) : hidden(builder(parser)));
-    cli.command(command, describe, read as never, async (flags: Record<string, unknown>) => {
+    cli.command(command, describe, read as never, async (flags: Flags) => {
       requireOnce(flags);
       requireNoFileForJson(flags, words);
       const given = {

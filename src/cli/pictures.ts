@@ -1,5 +1,5 @@
-import { createHash } from "node:crypto";
 import { printableAnswer } from "../input/diagnostics/printable.js";
+import { hashOf } from "../parallel/order.js";
 import type { Charts } from "../report/charts/chartsOf.js";
 import { quoted } from "../report/format/groundsText.js";
 import type { Made, Report } from "../report/html/report.js";
@@ -63,7 +63,7 @@ function madeFrom({ scenarios, replay = [] }: Origin): Made {
   const files = scenarios.flatMap((name) => {
     if (name === undefined) return [];
     const text = readText(name);
-    return [{ name, text, sha256: createHash("sha256").update(text).digest("hex") }];
+    return [{ name, text, sha256: hashOf(text) }];
   });
   const words = wordsOfCall();
   const missing = replay.filter((flag) => !words.some((word) => word === flag.split(" ")[0]));

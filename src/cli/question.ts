@@ -1,8 +1,8 @@
 import { loadCatalogue } from "../api/catalogue.js";
-import { inputProblem, problemsIn } from "../api/inputProblems.js";
+import { inputProblem, problemsIn, requireValid } from "../api/inputProblems.js";
 import { questionIn, stackIn } from "../api/question.js";
-import { understood, varied } from "../api/varied.js";
-import type { Problem } from "../input/diagnostics/problem.js";
+import { varied } from "../api/varied.js";
+import type { InvalidInput } from "../input/diagnostics/problem.js";
 import { readDocument } from "../scenario/document.js";
 import type { Overrides } from "../scenario/overrides.js";
 import { readScenario } from "../scenario/readScenario.js";
@@ -27,7 +27,7 @@ function scenarioOf(file: string | undefined, overrides: Overrides) {
 /** The scenario of a file with flags over it, or of flags alone, which `name` then stands for. @throws InputProblems */
 export function scenarioRead(file: string | undefined, name: string, overrides: Overrides = {}) {
   const text = file === undefined ? "{}" : readText(file);
-  const read = understood(readScenario(text, file ?? name, loadCatalogue(), overrides));
+  const read = requireValid(readScenario(text, file ?? name, loadCatalogue(), overrides));
   if (!LIST_WARNINGS.has(wordsOfCall()[0] ?? "")) printInputWarnings(read.scenario.inputWarnings);
   return read;
 }
@@ -76,10 +76,7 @@ export function questionOf(file: string | undefined, overrides: Overrides): Ques
 }
 
 /** The same, or the problems, where one of several questions may be wrong. */
-export function questionOrProblems(
-  file: string | undefined,
-  overrides: Overrides,
-): Question | { readonly problems: readonly Problem[] } {
+export function questionOrProblems(file: string | undefined, overrides: Overrides): Question | InvalidInput {
   try {
     return questionOf(file, overrides);
   } catch (error) {

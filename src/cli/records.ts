@@ -1,6 +1,6 @@
-import { createHash } from "node:crypto";
 import { inputProblem } from "../api/inputProblems.js";
 import { printable } from "../input/diagnostics/printable.js";
+import { hashOf } from "../parallel/order.js";
 import { type Circumstances, type HistoryLine, readHistory } from "../report/drill/evidence.js";
 import type { Overrides } from "../scenario/overrides.js";
 import { readText } from "./files.js";
@@ -13,7 +13,7 @@ export function circumstancesOf(file: string | undefined, overrides: Overrides):
   const scenarioText = file === undefined ? "{}" : readText(file);
   return {
     version: version(),
-    scenarioHash: createHash("sha256").update(scenarioText).digest("hex"),
+    scenarioHash: hashOf(scenarioText),
     overrides,
     scenarioText,
     playedAt: new Date().toISOString(),

@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { InputProblems, inputProblem } from "../api/inputProblems.js";
+import { InputProblems, inputProblem, requireValid } from "../api/inputProblems.js";
 import type { SloFile } from "../importers/slo/definitions.js";
 import { mentionsSloFormat } from "../importers/slo/recognize.js";
 import type { ImportedSlo } from "../importers/slo/select.js";
@@ -10,8 +10,7 @@ import { quoted } from "../report/format/groundsText.js";
 import { wrapped } from "../report/format/layout.js";
 import { hasTelltaleKey } from "../scenario/recognize.js";
 import { readSource, STDIN } from "./files.js";
-import type { Flags } from "./flags/given.js";
-import { textsOf } from "./flags/given.js";
+import { type Flags, textsOf } from "./flags/given.js";
 import { textStyle } from "./flags/outputFlags.js";
 
 /** The SLOs in a file; undefined if it has none of Sloth, Pyrra or OpenSLO. The readers are loaded only then. @throws InputProblems */
@@ -109,9 +108,7 @@ function withoutFiles(flags: Flags, named: readonly string[], removed: readonly 
 async function select(files: readonly SloFile[], name: string | undefined): Promise<ImportedSlo | { none: string }> {
   const { selectSlo } = await import("../importers/slo/select.js");
   const definitions = files.flatMap((file) => file.definitions);
-  const selection = selectSlo(definitions, name, "--slo-name");
-  if ("problems" in selection) throw new InputProblems(selection.problems);
-  return selection;
+  return requireValid(selectSlo(definitions, name, "--slo-name"));
 }
 
 const applySlo = (flags: Flags, { slo, notes }: ImportedSlo): Resolved => ({

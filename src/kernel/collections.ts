@@ -46,3 +46,15 @@ export const isObject = (value: unknown): value is object => typeof value === "o
 
 /** The entries of an object or array; none for any other value. */
 export const listEntries = (value: unknown): [string, unknown][] => (isObject(value) ? Object.entries(value) : []);
+
+/** A copy of an object without the keys whose value is undefined. */
+export const omitUndefined = (fields: object): Record<string, unknown> =>
+  Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
+
+/** All subsets, in the order of their bit masks: the empty one comes first. */
+export const listSubsets = <Item>(items: readonly Item[]): Item[][] =>
+  range(1 << items.length).map((mask) => items.filter((_, bit) => mask & (1 << bit)));
+
+/** How many of `total` items the part at `index` gets when they are spread evenly; earlier parts take the remainder. */
+export const splitEvenly = (total: number, parts: number, index: number): number =>
+  Math.floor((total + parts - 1 - index) / parts);

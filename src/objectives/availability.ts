@@ -25,7 +25,7 @@ const BOUND = bound({
       reason: `it is available ${got} of the time; ${asked} is asked`,
     };
   },
-  eased: (up) => `an availability of ${share({ mean: up, low: up, high: up, level: 1 })}`,
+  eased: (up) => `an availability of ${share(exactly(up))}`,
 });
 
 /** Least share of time up, of all hours or of those in which people work. */

@@ -1,6 +1,6 @@
 import type { Interval } from "../kernel/statistics/interval.js";
-import type { Answer, Figures, Held, Judged, Known, Miss } from "./objective.js";
-import type { Verdict } from "./results.js";
+import type { Answer, Figures, Judged, Known, Miss } from "./objective.js";
+import type { Held, Verdict } from "./results.js";
 import { atMost } from "./verdict.js";
 
 /** What an objective comes to, in words: as a row, and in a sentence on what misses it, or on what keeps it. */
@@ -38,11 +38,7 @@ export function bound({ name, figure, turned = (value) => value, told, eased }: 
 }
 
 /** One figure held against one value. */
-export function oneFigure(
-  name: string,
-  verdict: Verdict,
-  told: () => { readonly asked: string; readonly got: string; readonly miss: string; readonly reason?: string },
-): Judged {
+export function oneFigure(name: string, verdict: Verdict, told: () => Told): Judged {
   return {
     verdict,
     misses: verdict === "met" ? [] : [missOf(told().miss, verdict)],

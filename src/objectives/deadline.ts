@@ -2,7 +2,8 @@ import type { ClusterSpec } from "../cluster/spec.js";
 import { formatDuration } from "../input/units/duration.js";
 import type { Interval } from "../kernel/statistics/interval.js";
 import { missOf } from "./bound.js";
-import { type Held, NEAR, type Objective } from "./objective.js";
+import { NEAR, type Objective } from "./objective.js";
+import type { Held } from "./results.js";
 import { atLeast, ofAll, shareAsked } from "./verdict.js";
 import { mostly, span } from "./words.js";
 

@@ -8,7 +8,7 @@ import type { Interval } from "../kernel/statistics/interval.js";
 import type { OneTime } from "./byClass.js";
 import type { Age } from "./loss/ages.js";
 import type { Period } from "./moneyPer.js";
-import type { FewObservations, RpoResult, RtoResult, Verdict } from "./results.js";
+import type { FewObservations, Held, RpoResult, RtoResult, Verdict } from "./results.js";
 import type { Compliance } from "./verdict.js";
 
 /**
@@ -75,14 +75,6 @@ export type Objective<Value> = Whole<Value> &
 /** What all are judged by. */
 export interface Common {
   readonly compliance: Compliance;
-}
-
-/** An objective as it comes out: what is asked, what was found, and whether that is enough. */
-export interface Held {
-  readonly name: string;
-  readonly asked: string;
-  readonly got: string;
-  readonly verdict: Verdict;
 }
 
 /** What is not kept, in a sentence; unclear: it is too close to tell. */

@@ -1,10 +1,12 @@
+import { omitUndefined } from "../kernel/collections.js";
 import { availability } from "./availability.js";
 import { budget } from "./budget.js";
 import { deadline } from "./deadline.js";
 import { degraded } from "./degraded.js";
 import { latency } from "./latency.js";
 import { latencyP99 } from "./latencyP99.js";
-import type { Answer, Common, Held, Objective, Question } from "./objective.js";
+import type { Answer, Common, Objective, Question } from "./objective.js";
+import type { Held } from "./results.js";
 import { rpo } from "./rpo.js";
 import { rto } from "./rto.js";
 
@@ -29,11 +31,7 @@ export type AskedElsewhere = {
 
 /** What is asked elsewhere than under `objectives:`. */
 export const askedElsewhere = (question: Question): AskedElsewhere =>
-  Object.fromEntries(
-    OBJECTIVE_NAMES.map((name) => [name, ALL[name].elsewhere?.(question)] as const).filter(
-      ([, value]) => value !== undefined,
-    ),
-  );
+  omitUndefined(Object.fromEntries(OBJECTIVE_NAMES.map((name) => [name, ALL[name].elsewhere?.(question)])));
 
 /** Each objective that an answer can be held to: what was asked, what came out, and whether that is enough. */
 export function heldIn(

@@ -1,9 +1,12 @@
 import { z } from "zod";
 import { LOSS_CAUSES, type LossCause } from "../cluster/disruption/dataLoss.js";
 import { DISRUPTION_CLASSES } from "../cluster/disruption/disruptionClass.js";
-import { estimate, type Filled, number, quantiles } from "../kernel/statistics/schemas.js";
+import { estimate, type Filled, number, quantiles, text } from "../kernel/statistics/schemas.js";
 
 export const verdict = z.enum(["met", "missed", "undecided"]).meta({ id: "Verdict" });
+
+/** An objective with its target, what was found, and the verdict. */
+export const objectiveRow = z.object({ name: text, asked: text, got: text, verdict });
 
 const keptAfter = estimate.describe("Share of the incidents that test the objective in which it is met.");
 const fewObservations = z
@@ -107,3 +110,6 @@ export type FewObservations = NonNullable<OfClass["fewObservations"]>;
 /** A distribution of what is lost, in seconds. */
 export type LossQuantiles = NonNullable<RpoResult["lossPerIncident"]>;
 export type LossByCause = NonNullable<RpoResult["causes"][LossCause]>;
+
+/** An objective as it comes out: what is asked, what was found, and whether that is enough. */
+export interface Held extends Filled<typeof objectiveRow> {}

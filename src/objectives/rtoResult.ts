@@ -1,5 +1,7 @@
 import { classNumber, DISRUPTION_CLASSES, type DisruptionClass } from "../cluster/disruption/disruptionClass.js";
 import { YEAR } from "../input/units/time.js";
+import { minBy } from "../kernel/collections.js";
+import { UNKNOWN } from "../kernel/statistics/estimates.js";
 import type { Interval } from "../kernel/statistics/interval.js";
 import { type AskedTime, classesOf, type OneTime, type TimesByClass } from "./byClass.js";
 import { type Evidence, weighShare } from "./evidence.js";
@@ -88,9 +90,8 @@ export function withWorstClass<Whole extends ClassVerdict>(
   classes: readonly (ClassVerdict & { readonly of: DisruptionClass })[],
 ) {
   const verdict = ofAll(classes.map((one) => one.verdict));
-  const { of, kept, fewObservations } = classes
-    .filter((one) => one.verdict === verdict)
-    .reduce((least, one) => (one.kept.low < least.kept.low ? one : least));
+  const deciding = classes.filter((one) => one.verdict === verdict);
+  const { of, kept, fewObservations } = minBy(deciding, (one) => one.kept.low);
   return {
     ...whole,
     kept,
@@ -161,12 +162,7 @@ export function keptOf(wrong: Interval, disruptions: Interval): Interval | null 
 }
 
 /** What is said of a class of disruption that is not in the model. */
-const NOT_KNOWN: Violations = {
-  perYear: { mean: null, low: 0, high: Number.POSITIVE_INFINITY, level: 1 },
-  yearWithout: UNKNOWN_SHARE,
-  withinShare: null,
-  kept: null,
-};
+const NOT_KNOWN: Violations = { perYear: UNKNOWN, yearWithout: UNKNOWN_SHARE, withinShare: null, kept: null };
 
 /**
  * What laws of the same mean may do to downtime at the worst: two faults at once make up (1 + cv²)/2 times as much of it

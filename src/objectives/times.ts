@@ -2,8 +2,7 @@ import type { DisruptionClass } from "../cluster/disruption/disruptionClass.js";
 import { formatDuration } from "../input/units/duration.js";
 import { formatFewObservations } from "./evidence.js";
 import { findStaleCopy, formatStaleCopy } from "./loss/schedule.js";
-import type { Held } from "./objective.js";
-import type { OfClass, RpoResult, RtoResult } from "./results.js";
+import type { Held, OfClass, RpoResult, RtoResult } from "./results.js";
 import type { Compliance } from "./verdict.js";
 import { absentText, mostly, span } from "./words.js";
 

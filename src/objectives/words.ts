@@ -2,8 +2,7 @@ import { BROUGHT_BY, type DisruptionClass } from "../cluster/disruption/disrupti
 import { formatDuration } from "../input/units/duration.js";
 import { formatShare } from "../input/units/share.js";
 import type { Interval } from "../kernel/statistics/interval.js";
-import type { AskedTime } from "./byClass.js";
-import { type OneTime, timesIn } from "./byClass.js";
+import { type AskedTime, type OneTime, timesIn } from "./byClass.js";
 import type { Compliance } from "./verdict.js";
 
 /** Where only a simulation tells. */

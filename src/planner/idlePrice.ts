@@ -1,6 +1,6 @@
 import { ARCHITECTURES } from "../architectures/registry.js";
 import { doesOneJob } from "../cluster/traits.js";
-import type { Problem } from "../input/diagnostics/problem.js";
+import type { InvalidInput } from "../input/diagnostics/problem.js";
 import type { Assumption } from "../input/presets/assumption.js";
 import { HOUR, YEAR } from "../input/units/time.js";
 import { barredBy } from "./candidates/barred.js";
@@ -12,7 +12,7 @@ import { type Asked, readQuestion } from "./question.js";
  * Gives a training job without a price of downtime the one that is known: while it makes no progress, its nodes are paid for and idle.
  * Any other question is returned as it is.
  */
-export function priceIdleNodes(asked: Asked): Asked | { readonly problems: readonly Problem[] } {
+export function priceIdleNodes(asked: Asked): Asked | InvalidInput {
   const { base, question } = asked;
   const allowed = ARCHITECTURES.filter((architecture) => barredBy(asked, architecture) === undefined);
   if (base.downtimeCost || !allowed.every(doesOneJob)) return asked;

@@ -1,4 +1,4 @@
-import type { Problem } from "../input/diagnostics/problem.js";
+import type { InvalidInput } from "../input/diagnostics/problem.js";
 import { assumedCount } from "../input/presets/assumption.js";
 import { remembered } from "../kernel/remembered.js";
 import { pool } from "../kernel/tasks/task.js";
@@ -12,7 +12,7 @@ import { explainPricing } from "../study/notes.js";
 import { type Candidate, candidatesFor, nearestOf, type Unfit } from "./candidates/candidates.js";
 import { findMoreSizes } from "./candidates/moreSizes.js";
 import { bestSoFar } from "./candidates/names.js";
-import { byTotal, cheapest, type Market, priced, withBestPractices } from "./candidates/search.js";
+import { byTotal, cheapest, estimateTotal, type Market, priced, withBestPractices } from "./candidates/search.js";
 import { type Today, todayOf, withToday } from "./candidates/today.js";
 import { worthALook } from "./candidates/worthALook.js";
 import { assumeEnvironment, checkCoverage } from "./environment/assumeEnvironment.js";
@@ -50,10 +50,7 @@ import { listNotCovered } from "./uncovered/notCovered.js";
  * would change the advice. Nothing feasible: the obstacle, and what has to give. Or every problem of the text.
  * @param progress told how many candidates have been judged.
  */
-export function plan(
-  question: Question,
-  progress: Progress = () => {},
-): PlanResult | { readonly problems: readonly Problem[] } {
+export function plan(question: Question, progress: Progress = () => {}): PlanResult | InvalidInput {
   const choice = chooseAdvice(question, progress);
   if ("problems" in choice) return choice;
   const { asked, terms, today, all, unfit, search, bought, dearer, asTheyAre, chosen } = choice;
@@ -80,6 +77,7 @@ export function plan(
   const recommendation = chosen && recommendationOf(asked, market, terms, chosen, others, !market.isShortlist, looking);
   const told = (judgement: Judgement) => judgedOf(market, judgement, chosen, terms);
   const considered = new Map(judgements.map((one) => [one.candidate, told(one)]));
+  const losesData = [...considered.values()].some(({ dataLossCost }) => dataLossCost);
   const subject = chosen?.candidate ?? all[0];
   const ofEnvironment = subject ? listEnvironmentAssumptions(asked, subject) : [];
   const measures = chosen && weighMeasures(asked, market, all, chosen.candidate);
@@ -116,11 +114,7 @@ export function plan(
         ? explainPricing(chosen.candidate.scenario, chosen.candidate.design.model, chosen.measured.figures)
         : []),
       ...(chosen ? explainSafeguards(chosen.candidate) : []),
-      ...unheard(
-        asked,
-        all,
-        [...considered.values()].some(({ dataLossCost }) => dataLossCost),
-      ),
+      ...unheard(asked, all, losesData),
     ],
     assumed: assumedCount([...asked.base.assumptions, ...ofEnvironment]),
     assumptions: [
@@ -153,10 +147,7 @@ interface Choice {
  * Chooses what to recommend. The choice is repeated with more sizes while these could be better, and with simulated figures while a
  * simulation contradicts the approximate solution on which it rests.
  */
-export function chooseAdvice(
-  question: Question,
-  progress: Progress = () => {},
-): Choice | { readonly problems: readonly Problem[] } {
+export function chooseAdvice(question: Question, progress: Progress = () => {}): Choice | InvalidInput {
   const read = readQuestion(question);
   if ("problems" in read) return read;
   const tooLarge = checkSize(read);
@@ -279,12 +270,8 @@ function judgeAll(market: Market, terms: Terms, progress: Progress): Judgement[]
   return [...byTotal(market, terms)].map((candidate, i) => {
     progress(i, market.candidates.length, () => best && bestSoFar(best));
     const { total } = priced(market, candidate, terms);
-    const judgement = judge(
-      market.gauge,
-      candidate,
-      terms,
-      total.low <= bound || isSameCluster(candidate, best) ? "thorough" : "short",
-    );
+    const effort = total.low <= bound || isSameCluster(candidate, best) ? "thorough" : "short";
+    const judgement = judge(market.gauge, candidate, terms, effort);
     if (judgement.feasible) best ??= candidate;
     if (judgement.feasible) bound = Math.min(bound, total.high);
     return judgement;
@@ -293,7 +280,7 @@ function judgeAll(market: Market, terms: Terms, progress: Progress): Judgement[]
 
 /** Cheapest in total first. */
 function inOrder(market: Market, terms: Terms, judged: readonly Judgement[]): Judgement[] {
-  const total = ({ candidate }: Judgement) => cautious(priced(market, candidate, terms).total);
+  const total = ({ candidate }: Judgement) => estimateTotal(market, candidate, terms);
   return judged.toSorted((a, b) => total(a) - total(b));
 }
 
@@ -302,9 +289,11 @@ const isSameCluster = (one: Candidate, other: Candidate | null): boolean =>
 
 /** Ids for which nothing costs as little to have and is as little down, and one of these less; cheapest first. */
 function paretoOf({ candidates, gauge }: Market): string[] {
-  const points = candidates.map(({ id, infrastructure }, i) => {
-    return { id, cost: infrastructure, down: cautious(gauge.measure(candidates[i]!).unavailability) };
-  });
+  const points = candidates.map((one) => ({
+    id: one.id,
+    cost: one.infrastructure,
+    down: cautious(gauge.measure(one).unavailability),
+  }));
   points.sort((a, b) => a.cost - b.cost || a.down - b.down);
   const front = points.filter(({ down }, i) => points.slice(0, i).every((cheaper) => down < cheaper.down));
   return front.map(({ id }) => id);

@@ -1,5 +1,5 @@
 import type { LoadSpec } from "../cluster/spec.js";
-import type { Finding, Problem } from "../input/diagnostics/problem.js";
+import type { Finding, InvalidInput, Problem } from "../input/diagnostics/problem.js";
 import type { Assumption } from "../input/presets/assumption.js";
 import type { Catalogue } from "../input/presets/presets.js";
 import { formatDuration } from "../input/units/duration.js";
@@ -62,7 +62,7 @@ const OF_A_SERVICE: Readonly<Record<string, string>> = {
 };
 
 /** Reads the question, or finds every problem of its text. */
-export function readQuestion(question: Question): Asked | { readonly problems: readonly Problem[] } {
+export function readQuestion(question: Question): Asked | InvalidInput {
   const { text, fileName } = question;
   const flags = flagsOf(question);
   const { data } = readDocument(text, fileName, question.catalogue);
@@ -102,7 +102,7 @@ export function readQuestion(question: Question): Asked | { readonly problems: r
  * The asked scenario with other fields, undefined for none, its needs laid over; or why that cannot be. What a plan may choose from is
  * left out: here it has chosen.
  */
-export function scenarioWith(asked: Asked, changes: Document): Scenario | { readonly problems: readonly Problem[] } {
+export function scenarioWith(asked: Asked, changes: Document): Scenario | InvalidInput {
   const { fileName, catalogue } = asked.question;
   const needs = {
     ...(asked.document.needs as Document | undefined),

@@ -187,12 +187,8 @@ const roughly = (count: number): string => String(count < 100 ? Number(count.toP
 const toTheMinute = (moment: string): string => moment.slice(0, 16).replace("T", " ");
 
 /** When, and of what. */
-export function periodText({
-  period,
-  of,
-  serviceHours,
-  timeZone,
-}: Pick<Fit, "period" | "of" | "serviceHours" | "timeZone">): string {
+export function periodText(history: Pick<Fit, "period" | "of" | "serviceHours" | "timeZone">): string {
+  const { period, of, serviceHours, timeZone } = history;
   const span = `${toTheMinute(period.since)} to ${toTheMinute(period.until)}${timeZone ? " UTC" : ""}`;
   const days = serviceHours && (serviceHours.days === 1 ? "Mon" : `Mon-${WEEKDAYS[serviceHours.days - 1]}`);
   const hours = serviceHours && `service hours ${days} ${serviceHours.hours}${timeZone ? ` ${timeZone}` : ""}`;

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { DISRUPTION_CLASSES } from "../cluster/disruption/disruptionClass.js";
 import { estimate, type Filled, number, text, texts } from "../kernel/statistics/schemas.js";
 import { OBJECTIVE_NAMES } from "../objectives/registry.js";
-import { verdict } from "../objectives/results.js";
+import { objectiveRow, verdict } from "../objectives/results.js";
 import { SAFEGUARDS } from "../scenario/prices/safeguardsSchema.js";
 import { environmentSummarySchema, measuresSchema, notCoveredSchema } from "./planEnvironment.js";
 import { resultSchema } from "./result.js";
@@ -162,7 +162,7 @@ const option = judged.extend({
     .array(z.enum(["cheapest", "bestForBudget", "nearestInBudget", "leastChange", "today"]))
     .describe("What it is best for; nearestInBudget: where nothing does what is asked; today: what there is."),
   changes: texts.nullable().describe("What to do to what there is; null where nobody said what that is."),
-  objectives: z.array(z.object({ name: text, asked: text, got: text, verdict })),
+  objectives: z.array(objectiveRow),
   nines: estimate,
   downtimeByPhase: z.record(text, estimate).describe("Seconds a year of all its services."),
   downtimeByOrigin: z.record(text, estimate),

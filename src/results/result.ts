@@ -2,7 +2,7 @@ import { z } from "zod";
 import { estimate, type Filled, number, quantiles, text, texts } from "../kernel/statistics/schemas.js";
 import { howFound, insight, yearlyDowntime } from "../metrics/forms.js";
 import { FORMS } from "../metrics/list.js";
-import { rpo, rto, verdict } from "../objectives/results.js";
+import { objectiveRow, rpo, rto } from "../objectives/results.js";
 import { againstHistory } from "./fit.js";
 import { forecast } from "./forecast.js";
 import { sloResultSchema } from "./slo.js";
@@ -89,18 +89,13 @@ export const resultSchema = z
     promise: z
       .object({ rto95: number.nullable(), rto99: number.nullable() })
       .describe("Seconds within which 95 % and 99 % of outages end."),
-    objectives: z.array(z.object({ name: text, asked: text, got: text, verdict })),
+    objectives: z.array(objectiveRow),
     warnings,
     splitBrain,
     figures,
     notes,
     assumptions: z.array(
-      z.object({
-        what: text,
-        value: text,
-        grade: z.enum(["measured", "vendor", "assumed"]),
-        source: text,
-      }),
+      z.object({ what: text, value: text, grade: z.enum(["measured", "vendor", "assumed"]), source: text }),
     ),
     settingChanges,
     notModelled: texts,

@@ -1,4 +1,3 @@
-import { createHash } from "node:crypto";
 import type { Argv } from "yargs";
 import { loadCatalogue } from "../../api/catalogue.js";
 import { InputProblems, inputProblem, problemsIn } from "../../api/inputProblems.js";
@@ -7,6 +6,8 @@ import type { Warning } from "../../cluster/section.js";
 import type { Problem } from "../../input/diagnostics/problem.js";
 import { said } from "../../input/format/said.js";
 import { parseDuration } from "../../input/units/duration.js";
+import { attempt } from "../../kernel/attempt.js";
+import { hashOf } from "../../parallel/order.js";
 import { moved, movedText } from "../../report/review/moved.js";
 import { reviewText } from "../../report/review/reviewText.js";
 import { sarif } from "../../report/review/sarif.js";
@@ -18,8 +19,7 @@ import { review } from "../../study/review/review.js";
 import { understood as understoodOfStack } from "../../study/stack/stackGrounds.js";
 import { warningsAtSight } from "../../study/warnings.js";
 import { readLines, readText } from "../files.js";
-import type { Flags } from "../flags/given.js";
-import { oneOf, text, yesNo } from "../flags/given.js";
+import { type Flags, oneOf, text, yesNo } from "../flags/given.js";
 import { withServiceFlag } from "../flags/scenarioFlags.js";
 import { isForeign } from "../foreign.js";
 import { systemOf } from "../imported.js";
@@ -55,8 +55,6 @@ export const builder = (yargs: Argv): Argv =>
     .option("sarif", text("Output:", "write them to this .sarif file, for code review pages"))
     .example("$0 check corosync.conf cib.xml --rto 30s", "what an expert would say of this cluster");
 
-const hash = (text: string): string => createHash("sha256").update(text).digest("hex");
-
 /** Checks every file before it complains. */
 export async function handler(flags: Flags): Promise<number> {
   const save = fileToWrite(flags, "save", [".json"]);
@@ -68,7 +66,8 @@ export async function handler(flags: Flags): Promise<number> {
   await conclude(
     [
       save && problems.length === 0 && (() => writeWhole(save, problemsJson([], reviewed))),
-      sarifFile && (() => writeWhole(sarifFile, sarif(problems, findings, { version: version(), readLines, hash }))),
+      sarifFile &&
+        (() => writeWhole(sarifFile, sarif(problems, findings, { version: version(), readLines, hash: hashOf }))),
     ],
     () =>
       told(
@@ -131,11 +130,9 @@ function rtoOf({ rto }: Flags): number | undefined {
 /** What `--save` or `--json` left in a file. @throws InputProblems */
 function reviewIn(file: string): Review {
   const kept = readText(file);
-  try {
-    return reviewSchema.parse(JSON.parse(kept).review);
-  } catch {
-    throw inputProblem(file, "holds no findings that hasim check --save has kept");
-  }
+  const saved = attempt(() => reviewSchema.parse(JSON.parse(kept).review));
+  if (saved) return saved;
+  throw inputProblem(file, "holds no findings that hasim check --save has kept");
 }
 
 /** What the file is, and what is wrong with it at first sight though it can be answered. */

@@ -12,6 +12,7 @@ import { compare } from "../../study/compare/compare.js";
 import type { SameWork } from "../../study/compare/purchases.js";
 import { forSameWork } from "../../study/compare/sameWork.js";
 import { askOf, withAskFlags } from "../flags/askFlags.js";
+import { type Flags, textsOf } from "../flags/given.js";
 import { withOutputFlags } from "../flags/outputFlags.js";
 import { overridesOf, withScenarioFlags } from "../flags/scenarioFlags.js";
 import { withSloFlags } from "../flags/sloFlags.js";
@@ -33,7 +34,7 @@ export const builder = (yargs: Argv): Argv =>
     .example("$0 compare --arch active-passive,n+1", "two architectures, each with its own number of nodes")
     .example("$0 compare a.yaml b.yaml --chart both.svg", "two scenarios, with a chart");
 
-export const asked = (flags: Record<string, unknown>) =>
+export const asked = (flags: Flags) =>
   eachAwaited(
     () => fieldOf(flags),
     () => askOf(flags),
@@ -42,7 +43,7 @@ export const asked = (flags: Record<string, unknown>) =>
   );
 
 /** Compares and says which differences are more than chance. */
-export async function handler(flags: Record<string, unknown>): Promise<number> {
+export async function handler(flags: Flags): Promise<number> {
   const [{ contenders, work }, ask, csv, pictures] = await asked(flags);
   const comparison = compare(contenders, ask, work);
   endProgress();
@@ -58,11 +59,10 @@ export async function handler(flags: Record<string, unknown>): Promise<number> {
 }
 
 /** The scenarios that are named. */
-const filesOf = (flags: Record<string, unknown>): string[] =>
-  [flags.scenario, ...((flags.others as string[] | undefined) ?? [])].filter((file) => file !== undefined) as string[];
+const filesOf = (flags: Flags): string[] => [...textsOf(flags.scenario), ...textsOf(flags.others)];
 
 /** What is compared, and for which work. @throws InputProblems */
-function fieldOf(flags: Record<string, unknown>): { contenders: readonly Question[]; work?: SameWork } {
+function fieldOf(flags: Flags): { contenders: readonly Question[]; work?: SameWork } {
   const overrides = overridesOf(flags);
   const files = filesOf(flags);
   const names = overrides.architecture?.split(",").map((name) => name.trim());

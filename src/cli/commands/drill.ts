@@ -15,7 +15,7 @@ import type { Scenario } from "../../scenario/scenario.js";
 import { NOT_ONE_CLUSTER } from "../../scenario/stack/stackChecks.js";
 import { playDrill } from "../../study/drill/drill.js";
 import { playExperiment } from "../../study/drill/experiment.js";
-import { settingOverrides, textsOf } from "../flags/given.js";
+import { camelCase, type Flags, settingOverrides, text, textsOf, yesNo } from "../flags/given.js";
 import { textStyle, withChartFlags, withDetailsFlag } from "../flags/outputFlags.js";
 import { inYaml, overridesOf, withScenarioFlags } from "../flags/scenarioFlags.js";
 import { withShardFlags } from "../flags/shardFlags.js";
@@ -37,44 +37,31 @@ export const describe =
 const platforms = Object.keys(PLATFORMS).join(", ");
 const protocols = (Object.keys(PLATFORMS) as Platform[]).map(platformNamed);
 const faults = [...new Set(protocols.flatMap(({ faults: own, passing = [] }) => [...own, ...passing]))].join(", ");
+const FAULTS_OF_MEMBERS = "repeatable for members: kill:sentinel-3@10s, kill:member-2@0s+90s";
 
-export const builder = (yargs: Argv): Argv => {
-  const text = { type: "string", requiresArg: true } as const;
-  return withChartFlags(withDetailsFlag(withShardFlags(withScenarioFlags(yargs))), ["timeline"])
+export const builder = (yargs: Argv): Argv =>
+  withChartFlags(withDetailsFlag(withShardFlags(withScenarioFlags(yargs))), ["timeline"])
     .positional("scenario", { type: "string", describe: "scenario file with experiment: or drill:; flags win over it" })
-    .option("platform", { ...text, describe: platforms, group: "Drill:" })
-    .option("fault", {
-      ...text,
-      describe: `${faults}; which of them, the platform says; repeatable for members: kill:sentinel-3@10s, kill:member-2@0s+90s`,
-      group: "Drill:",
-    })
-    .option("for", {
-      ...text,
-      describe: "how long a partition, freeze, linkDown, dcsCut or fault of the disk lasts: 12s",
-      group: "Drill:",
-    })
-    .option("set", { ...text, describe: "a setting of the platform, repeatable: heartbeat=200ms", group: "Drill:" })
-    .option("trials", { ...text, describe: "how often the fault is played: 1000", group: "Drill:" })
-    .option("threshold", { ...text, describe: "what must hold, repeatable: 'ttr p99 < 5s'", group: "Drill:" })
-    .option("json", { type: "boolean", describe: "print the result as JSON", group: "Output:" })
-    .option("junit", { ...text, describe: "write the thresholds as test cases to this .xml file", group: "Output:" })
-    .option("evidence", { ...text, describe: "write a record for auditors to this .json file", group: "Output:" })
-    .option("history", {
-      ...text,
-      describe: "keep a line of this drill in this file, and show the trend",
-      group: "Output:",
-    })
+    .option("platform", text("Drill:", platforms))
+    .option("fault", text("Drill:", `${faults}; which of them, the platform says; ${FAULTS_OF_MEMBERS}`))
+    .option("for", text("Drill:", "how long a partition, freeze, linkDown, dcsCut or fault of the disk lasts: 12s"))
+    .option("set", text("Drill:", "a setting of the platform, repeatable: heartbeat=200ms"))
+    .option("trials", text("Drill:", "how often the fault is played: 1000"))
+    .option("threshold", text("Drill:", "what must hold, repeatable: 'ttr p99 < 5s'"))
+    .option("json", yesNo("Output:", "print the result as JSON"))
+    .option("junit", text("Output:", "write the thresholds as test cases to this .xml file"))
+    .option("evidence", text("Output:", "write a record for auditors to this .json file"))
+    .option("history", text("Output:", "keep a line of this drill in this file, and show the trend"))
     .example("$0 drill scenarios/drills/node-shutdown.yaml --trials 1000", "an experiment, played a thousand times")
     .example("$0 drill --platform etcd --fault kill --threshold 'ttr p95 < 3s'", "the leader of etcd is killed")
     .example("$0 drill --platform sentinel --fault partition --set downAfter=5s", "a setting changed")
     .example(
       "$0 drill --platform sentinel --fault kill --fault kill:sentinel-2@0s+90s",
       "a sentinel is killed with the master, and back after 90 s",
-    ) as Argv;
-};
+    );
 
 /** Plays a drill; 1 when a threshold does not hold. */
-export async function handler(flags: Record<string, unknown>): Promise<number> {
+export async function handler(flags: Flags): Promise<number> {
   const history = fileToWrite(flags, "history");
   if (history !== undefined) requireHistory(history);
   const junit = fileToWrite(flags, "junit", [".xml"]);
@@ -147,7 +134,7 @@ function scenarioOf(file: string | undefined, overrides: Overrides): Scenario {
 }
 
 /** The platform of the file loses a host, or is cut off for as long as `--for` says, unless flags name others. */
-function impliedBy(file: string | undefined, flags: Readonly<Record<string, unknown>>): Overrides {
+function impliedBy(file: string | undefined, flags: Flags): Overrides {
   const own = file === undefined || flags.platform !== undefined ? {} : drillOnItsPlatform(file);
   if (Object.keys(own).length === 0 || flags.fault !== undefined) return own;
   return { ...own, "drill.fault": flags.for === undefined ? "hostLoss" : "partition" };
@@ -162,7 +149,7 @@ const FIELDS: Readonly<Record<string, string>> = {
   seed: "seed",
 };
 
-function platformOverrides(flags: Readonly<Record<string, unknown>>): Overrides {
+function platformOverrides(flags: Flags): Overrides {
   const overrides: Record<string, string> = {};
   for (const [flag, field] of Object.entries(FIELDS)) {
     const given = textsOf(flags[flag]).at(-1);
@@ -198,10 +185,8 @@ function faultIn(text: string): Record<string, string> {
   };
 }
 
-const camelCase = (word: string): string => word.replace(/-([a-z])/g, (_, letter: string) => letter.toUpperCase());
-
 /** How often it is played and what must hold: the same of a platform and of a cluster. */
-function playOverrides(flags: Readonly<Record<string, unknown>>, block: "drill" | "experiment"): Overrides {
+function playOverrides(flags: Flags, block: "drill" | "experiment"): Overrides {
   const trials = textsOf(flags.trials).at(-1);
   const thresholds = textsOf(flags.threshold);
   return {

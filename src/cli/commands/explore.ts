@@ -9,6 +9,7 @@ import { readDocument } from "../../scenario/document.js";
 import type { Overrides } from "../../scenario/overrides.js";
 import { rewritten } from "../../scenario/rewritten.js";
 import { readText } from "../files.js";
+import { type Flags, text } from "../flags/given.js";
 import { overridesOf, withScenarioFlags } from "../flags/scenarioFlags.js";
 import { fileToWrite } from "../outputs/fileToWrite.js";
 import { writeWhole } from "../outputs/write.js";
@@ -25,17 +26,12 @@ const GIVEN = '<script type="application/json" id="given">';
 
 export const builder = (yargs: Argv): Argv =>
   withScenarioFlags(yargs)
-    .option("out", {
-      type: "string",
-      requiresArg: true,
-      describe: `write the page to this .html file: ${USUAL}`,
-      group: "Output:",
-    })
+    .option("out", text("Output:", `write the page to this .html file: ${USUAL}`))
     .example("$0 explore", "a pair of servers to begin with")
     .example("$0 explore patroni.yml --out database.html", "your own cluster, in one file that needs no server");
 
 /** Writes the page and says where it is. */
-export async function handler(flags: Record<string, unknown>): Promise<number> {
+export async function handler(flags: Flags): Promise<number> {
   const out = fileToWrite({ ...flags, out: flags.out ?? USUAL }, "out", [".html"])!;
   if (flags.out === undefined && isFile(out) && !readFileSync(out, "utf8").includes(GIVEN))
     throw inputProblem(out, "is there already and is no page of hasim explore, so it stays", "--out another.html");

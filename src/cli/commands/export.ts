@@ -8,7 +8,7 @@ import { scenarioJson } from "../../report/scenarioJson.js";
 import { enumerate } from "../../solvers/markov/stateSpace/enumerate.js";
 import type { Question } from "../../study/answer.js";
 import { askOf } from "../flags/askFlags.js";
-import { oneOf, text } from "../flags/given.js";
+import { type Flags, oneOf, text } from "../flags/given.js";
 import { overridesOf, withScenarioFlags } from "../flags/scenarioFlags.js";
 import { fileToWrite } from "../outputs/fileToWrite.js";
 import { writeTogether, writeWhole } from "../outputs/write.js";
@@ -44,7 +44,7 @@ export const builder = (yargs: Argv): Argv =>
     .option("max-states", text("Method:", "prism-explicit: largest chain"))
     .epilogue(CHECKING);
 
-export async function handler(flags: Record<string, unknown>): Promise<number> {
+export async function handler(flags: Flags): Promise<number> {
   const to = String(flags.to);
   const out = outOf(to, flags);
   const question = questionOf(flags.scenario as string | undefined, overridesOf(flags));
@@ -55,7 +55,7 @@ export async function handler(flags: Record<string, unknown>): Promise<number> {
 }
 
 /** Where it goes; what is written beside it must not be in anybody's way either. @throws InputProblems */
-function outOf(to: string, flags: Record<string, unknown>): string | undefined {
+function outOf(to: string, flags: Flags): string | undefined {
   const { out } = flags;
   const beside = (ending: string) => fileToWrite({ ...flags, out: `${stemOf(to, String(out))}${ending}` }, "out");
   if (to === "prism-explicit" && typeof out === "string") beside(".tra");
@@ -97,7 +97,7 @@ function exportModel({ scenario, design }: Question, out: string | undefined): v
   process.stdout.write(printable(`${text.model}\n${remarks}\n`));
 }
 
-function exportStates({ scenario, design }: Question, out: string | undefined, flags: Record<string, unknown>): void {
+function exportStates({ scenario, design }: Question, out: string | undefined, flags: Flags): void {
   if (out === undefined)
     throw inputProblem("--to prism-explicit", "is several files: say how their names begin", "--out pair");
   const { phases, "max-states": maxStates } = flags;

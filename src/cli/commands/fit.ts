@@ -7,7 +7,7 @@ import { inJson } from "../../results/json.js";
 import { fitOf } from "../../study/history/fit.js";
 import { CHART_ENDINGS, chartAsked, writeChart } from "../chartFile.js";
 import { readSource } from "../files.js";
-import { text, textsOf, yesNo } from "../flags/given.js";
+import { type Flags, text, textsOf, yesNo } from "../flags/given.js";
 import { historyOptionsOf, readServiceHoursFlags, withHistoryFlags } from "../flags/historyFlags.js";
 import { withDetailsFlag } from "../flags/outputFlags.js";
 import { observedOf, warnOfFuture } from "../history.js";
@@ -34,7 +34,7 @@ export const builder = (yargs: Argv): Argv =>
     .example("$0 fit outages.csv --forecast 180d", "the downtime to expect in the next 180 days")
     .example("$0 fit outages.csv --hours 08:00-18:00 --days Mon-Fri", "availability in business hours");
 
-export async function handler(flags: Record<string, unknown>): Promise<number> {
+export async function handler(flags: Flags): Promise<number> {
   const chart = await chartAsked(flags);
   const options = {
     ...historyOptionsOf(flags, flags.service),

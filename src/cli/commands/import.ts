@@ -7,7 +7,7 @@ import { inJson } from "../../results/json.js";
 import { importSchema } from "../../results/review.js";
 import { ENVIRONMENTS, type EnvironmentName } from "../../scenario/environment/environmentSchema.js";
 import { chooseEnvironment, importSystem } from "../../study/review/imported.js";
-import { oneOf, text, yesNo } from "../flags/given.js";
+import { type Flags, oneOf, text, yesNo } from "../flags/given.js";
 import { withServiceFlag } from "../flags/scenarioFlags.js";
 import { isForeign } from "../foreign.js";
 import { findingsIn, systemOf } from "../imported.js";
@@ -30,7 +30,7 @@ export const builder = (yargs: Argv): Argv =>
     .option("json", yesNo("Output:", "print what was understood, and the scenario, as JSON"))
     .example("$0 import haproxy.cfg keepalived.conf patroni.yml --out cluster.yaml", "three files, one system");
 
-export async function handler(flags: Record<string, unknown>): Promise<number> {
+export async function handler(flags: Flags): Promise<number> {
   const out = fileToWrite(flags, "out", [".yaml", ".yml"]);
   const files = flags.files as string[];
   for (const file of files) {

@@ -5,7 +5,7 @@ import { counted } from "../../input/format/said.js";
 import type { Store } from "../../parallel/dispatcher.js";
 import { build, unsealed } from "../../parallel/order.js";
 import { STDIN, standFor } from "../files.js";
-import { knownFlags, text, textsOf } from "../flags/given.js";
+import { type Flags, knownFlags, text, textsOf } from "../flags/given.js";
 import { HISTORY_BESIDE } from "../flags/historyFlags.js";
 import { withOutputFlags } from "../flags/outputFlags.js";
 import { POOL_FLAGS } from "../flags/poolFlags.js";
@@ -34,7 +34,7 @@ export const builder = (yargs: Argv): Argv =>
     .example("$0 merge part-*.json --csv sweep.csv", "the table of a sweep");
 
 /** Obeys the command of the parts once more, which finds its blocks done. */
-export async function handler(flags: Record<string, unknown>): Promise<number> {
+export async function handler(flags: Flags): Promise<number> {
   const named = textsOf(flags.files);
   const { parts, files } = partsIn(named);
   const { question, words, printed, understood } = parts[0]!;

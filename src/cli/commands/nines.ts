@@ -5,7 +5,7 @@ import { parseAvailability } from "../../input/units/timeShare.js";
 import { ninesTable, ninesText } from "../../report/nines.js";
 import { inJson } from "../../results/json.js";
 import { ninesSchema } from "../../results/nines.js";
-import { parseFlag } from "../flags/given.js";
+import { type Flags, parseFlag } from "../flags/given.js";
 import { textStyle } from "../flags/outputFlags.js";
 import { Exit } from "../terminal/exit.js";
 
@@ -18,7 +18,7 @@ export const builder = (yargs: Argv): Argv =>
     .option("downtime-cost", { type: "string", describe: "$5000/min", requiresArg: true })
     .option("json", { type: "boolean", describe: "print as JSON" });
 
-export async function handler(flags: Record<string, unknown>): Promise<number> {
+export async function handler(flags: Flags): Promise<number> {
   const table = ninesTable(availabilityOf(flags.availability), costOf(flags["downtime-cost"]));
   process.stdout.write(flags.json ? inJson(ninesSchema)(table) : ninesText(table, textStyle()));
   return Exit.DONE;

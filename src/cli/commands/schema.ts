@@ -15,7 +15,7 @@ import { stackSchema } from "../../results/stack.js";
 import { sweepSchema } from "../../results/sweep.js";
 import { verifySchema } from "../../results/verify.js";
 import { scenarioJsonSchema } from "../../scenario/schema.js";
-import { oneOf } from "../flags/given.js";
+import { type Flags, oneOf } from "../flags/given.js";
 import { Exit } from "../terminal/exit.js";
 
 export const command = "schema [of]";
@@ -44,7 +44,7 @@ export const builder = (yargs: Argv): Argv =>
     describe: "which schema: result is that of run and solve, stack what they say of one",
   });
 
-export async function handler(flags: Record<string, unknown>): Promise<number> {
+export async function handler(flags: Flags): Promise<number> {
   const of = flags.of as "scenario" | keyof typeof SCHEMAS;
   const schema = of === "scenario" ? scenarioJsonSchema() : jsonSchema(of, SCHEMAS[of]);
   const quoted = (_: string, value: unknown) =>

@@ -4,7 +4,7 @@ import { nearest } from "../../input/diagnostics/nearest.js";
 import { traceText } from "../../report/drill/storyText.js";
 import { jsonText } from "../../results/json.js";
 import { originsIn, type Trace, traceExperiment, traceOutage } from "../../study/drill/trace.js";
-import { whole } from "../flags/given.js";
+import { type Flags, text, whole, yesNo } from "../flags/given.js";
 import { overridesOf, withScenarioFlags } from "../flags/scenarioFlags.js";
 import { told } from "../outputs/conclude.js";
 import { questionOf } from "../question.js";
@@ -13,25 +13,23 @@ import { Exit } from "../terminal/exit.js";
 export const command = "trace [scenario]";
 export const describe = "one replication as a story: status before, what happened and why, status after";
 
-export const builder = (yargs: Argv): Argv => {
-  const text = { type: "string", requiresArg: true, group: "Story:" } as const;
-  return withScenarioFlags(yargs)
-    .option("replication", { ...text, describe: "which replication; unless told, the first with such an outage" })
-    .option("outage", { ...text, describe: 'which outage of it, 1 being the first, or "longest"' })
-    .option("origin", { ...text, describe: "only outages begun by this: hardware, patching, zone…" })
-    .option("json", { type: "boolean", describe: "print the story as JSON", group: "Output:" })
+export const builder = (yargs: Argv): Argv =>
+  withScenarioFlags(yargs)
+    .option("replication", text("Story:", "which replication; unless told, the first with such an outage"))
+    .option("outage", text("Story:", 'which outage of it, 1 being the first, or "longest"'))
+    .option("origin", text("Story:", "only outages begun by this: hardware, patching, zone…"))
+    .option("json", yesNo("Output:", "print the story as JSON"))
     .example("$0 trace --arch n+1 --nodes 6", "the first outage of a service")
     .example("$0 trace --arch n+1 --nodes 6 --outage longest", "the longest of the first thousand years or so")
-    .example("$0 trace drill.yaml --seed b", "an experiment, as another seed has it") as Argv;
-};
+    .example("$0 trace drill.yaml --seed b", "an experiment, as another seed has it");
 
 /** Tells the experiment of a scenario, or else an outage of a run. */
-export async function handler(flags: Record<string, unknown>): Promise<number> {
+export async function handler(flags: Flags): Promise<number> {
   process.stdout.write(told(flags, traced(flags), jsonText, traceText));
   return Exit.DONE;
 }
 
-function traced(flags: Record<string, unknown>): Trace {
+function traced(flags: Flags): Trace {
   const number = (flag: string) => (flags[flag] === undefined ? undefined : whole(`--${flag}`, flags[flag], 1));
   const replication = number("replication");
   const outage = flags.outage === "longest" ? "longest" : number("outage");

@@ -7,7 +7,7 @@ import { resultsOf } from "../../kernel/tasks/task.js";
 import type { Check } from "../../results/verify.js";
 import { DEFAULT_ASK } from "../../study/method/ask.js";
 import { readText } from "../files.js";
-import { whole } from "../flags/given.js";
+import { type Flags, whole } from "../flags/given.js";
 import { isForeign } from "../foreign.js";
 import { warnAboutInput } from "../question.js";
 import { Exit } from "../terminal/exit.js";
@@ -45,7 +45,7 @@ interface FileChecks {
 }
 
 /** Verifies every file; a file that is wrong does not keep the others from being verified. */
-export async function handler(flags: Record<string, unknown>): Promise<number> {
+export async function handler(flags: Flags): Promise<number> {
   const maxEvents = whole("--max-events", flags["max-events"], 1000);
   const ask = verifyingAsk(DEFAULT_ASK, maxEvents);
   const seeds = seedsOf(flags.seeds);

@@ -4,7 +4,7 @@ import { counted } from "../../input/format/said.js";
 import { build } from "../../parallel/order.js";
 import { Workshop } from "../../parallel/queue/workshop.js";
 import { cores } from "../../parallel/threads.js";
-import { text } from "../flags/given.js";
+import { type Flags, text } from "../flags/given.js";
 import { POOL_FLAGS, queueOf, workersOf } from "../flags/poolFlags.js";
 import { joined, newsText, say } from "../parallel/queueNews.js";
 import { Exit } from "../terminal/exit.js";
@@ -23,7 +23,7 @@ export const builder = (yargs: Argv): Argv =>
 /** Milliseconds after which the program ends although a server that does not answer keeps a connection open. */
 const LINGER = 200;
 
-export async function handler(flags: Record<string, unknown>): Promise<number> {
+export async function handler(flags: Flags): Promise<number> {
   const threads = workersOf(flags) ?? cores();
   const address = queueOf(flags);
   if (!address) throw inputProblem("work", "needs --queue or HASIM_QUEUE (such as redis://HOST:6379)");

@@ -6,7 +6,7 @@ import { parseDuration } from "../../input/units/duration.js";
 import { parseShare } from "../../input/units/share.js";
 import { type Ask, DEFAULT_ASK, MAX_REPLICATIONS, type TimeLimit } from "../../study/method/ask.js";
 import { progressLine } from "../terminal/progress.js";
-import { oneOf, parseFlag, text, whole } from "./given.js";
+import { type Flags, oneOf, parseFlag, text, whole } from "./given.js";
 
 /** Flags that say how the answer is to be found. */
 export function withAskFlags<T>(yargs: Argv<T>): Argv<T> {
@@ -32,7 +32,7 @@ export function withAskFlags<T>(yargs: Argv<T>): Argv<T> {
 }
 
 /** The flags as an Ask. @throws InputProblems naming each flag that is wrong. */
-export function askOf(flags: Readonly<Record<string, unknown>>): Ask {
+export function askOf(flags: Flags): Ask {
   const [replications, length, precision, maxEvents, phases, maxStates, limit] = eachOf(
     () => parseReplications(flags.replications, flags["max-time"] !== undefined),
     () => (flags.length === undefined ? {} : { length: timeOf("--length", flags.length) }),

@@ -1,14 +1,14 @@
 import type { Argv } from "yargs";
 import { inputProblem } from "../../api/inputProblems.js";
 import { quote } from "../../input/diagnostics/problem.js";
-import { text } from "./given.js";
+import { type Flags, text } from "./given.js";
 
 /** Adds the day from which on times are told as dates. */
 export const withFromFlag = <T>(yargs: Argv<T>): Argv<T> =>
   yargs.option("from", text("Output:", "the day to count from, for dates instead of times: 2027-01-15")) as Argv<T>;
 
 /** The day so many seconds after the one that was given, as calendars write it; undefined where none was. @throws InputProblems */
-export function dateAfterOf({ from }: Record<string, unknown>): ((seconds: number) => string) | undefined {
+export function dateAfterOf({ from }: Flags): ((seconds: number) => string) | undefined {
   if (from === undefined) return undefined;
   const day = String(from);
   const start = /^\d{4}-\d\d-\d\d$/.test(day) ? Date.parse(day) : Number.NaN;

@@ -33,9 +33,7 @@ export function settingOverrides(given: unknown, of: string): Overrides {
 }
 
 /** A flag given never, once or several times. */
-export function textsOf(given: unknown): string[] {
-  return given === undefined ? [] : [given].flat().map(String);
-}
+export const textsOf = (given: unknown): string[] => (given === undefined ? [] : [given].flat().map(String));
 
 /** A whole number given to a flag. @throws InputProblems */
 export function whole(flag: string, text: unknown, least: number): number {
@@ -55,3 +53,7 @@ export function parseFlag<T>(flag: string, parse: (text: string) => Parsed<T>, t
 /** The flags of the command that is being read; the types of yargs leave out that it tells them. */
 export const knownFlags = (cli: unknown): string[] =>
   Object.keys((cli as { getOptions(): { key: object } }).getOptions().key);
+
+/** Converts `host-loss` to `hostLoss`. */
+export const camelCase = (word: string): string =>
+  word.replace(/-([a-z])/g, (_, letter: string) => letter.toUpperCase());

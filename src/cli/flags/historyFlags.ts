@@ -4,8 +4,7 @@ import { IMPACTS } from "../../importers/outages/history.js";
 import { type HistoryOptions, ROLES } from "../../importers/outages/options.js";
 import { parseThreshold } from "../../importers/outages/severity.js";
 import { DATE_ORDERS } from "../../input/dates/moment.js";
-import type { Flags } from "./given.js";
-import { oneOf, text, yesNo } from "./given.js";
+import { camelCase, type Flags, oneOf, text, yesNo } from "./given.js";
 
 const GROUP = "History:";
 const FLAGS = {
@@ -43,13 +42,7 @@ export const HISTORY_BESIDE = {
 export const withHistoryBeside = (yargs: Argv): Argv => yargs.options(HISTORY_BESIDE);
 
 export const historyOptionsOf = (flags: Flags, service: unknown): HistoryOptions =>
-  Object.fromEntries([
-    ["service", service],
-    ...Object.keys(FLAGS).map((flag) => [
-      flag.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase()),
-      flags[flag],
-    ]),
-  ]);
+  Object.fromEntries([["service", service], ...Object.keys(FLAGS).map((flag) => [camelCase(flag), flags[flag]])]);
 
 export const readServiceHoursFlags = (flags: Flags): HistoryOptions =>
   Object.fromEntries(Object.keys(SERVICE_HOURS).map((flag) => [flag, flags[flag]]));

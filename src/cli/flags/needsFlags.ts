@@ -3,7 +3,7 @@ import { budget } from "../../objectives/budget.js";
 import { latency } from "../../objectives/latency.js";
 import { latencyP99 } from "../../objectives/latencyP99.js";
 import type { Overrides } from "../../scenario/overrides.js";
-import { text } from "./given.js";
+import { type Flags, text } from "./given.js";
 
 interface NeedFlag {
   readonly field: string;
@@ -95,7 +95,7 @@ export const withNeedsFlags = <T>(yargs: Argv<T>, names = Object.keys(FIELDS)): 
   yargs.options(Object.fromEntries(names.map((flag) => [flag, text("Needs:", FIELDS[flag]!.describe)]))) as Argv<T>;
 
 /** What the flags of a call say about the needs. */
-export function needsOverridesOf(flags: Readonly<Record<string, unknown>>): Overrides {
+export function needsOverridesOf(flags: Flags): Overrides {
   const overrides: Record<string, string> = {};
   for (const [flag, { field, list, inYaml }] of Object.entries(FIELDS)) {
     const given = flags[flag];

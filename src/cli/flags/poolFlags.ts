@@ -3,7 +3,7 @@ import { inputProblem } from "../../api/inputProblems.js";
 import { type Address, addressOf } from "../../parallel/queue/address.js";
 import { MOST_THREADS } from "../../parallel/threads.js";
 import type { OF_COMPUTING } from "../parallel/call.js";
-import { text, whole } from "./given.js";
+import { type Flags, text, whole } from "./given.js";
 
 /** Flags that say who computes. None of them changes a byte of the answer. */
 export const POOL_FLAGS = {
@@ -18,7 +18,7 @@ export const POOL_FLAGS = {
 export const withPoolFlags = <T>(yargs: Argv<T>): Argv<T> => yargs.options(POOL_FLAGS) as unknown as Argv<T>;
 
 /** Threads in all; undefined: one a core. @throws InputProblems */
-export function workersOf({ workers }: Readonly<Record<string, unknown>>): number | undefined {
+export function workersOf({ workers }: Flags): number | undefined {
   const [name, given] =
     workers === undefined ? ["HASIM_WORKERS", process.env.HASIM_WORKERS || "auto"] : ["--workers", workers];
   if (/^(auto|all)$/i.test(String(given))) return undefined;
@@ -29,7 +29,7 @@ export function workersOf({ workers }: Readonly<Record<string, unknown>>): numbe
 }
 
 /** Undefined where none is named, or `--no-queue` is said. @throws InputProblems */
-export function queueOf({ queue }: Readonly<Record<string, unknown>>): Address | undefined {
+export function queueOf({ queue }: Flags): Address | undefined {
   const [name, given] = queue === undefined ? ["HASIM_QUEUE", process.env.HASIM_QUEUE || false] : ["--queue", queue];
   try {
     return given === false ? undefined : addressOf(String(given));

@@ -12,7 +12,7 @@ import { SETTINGS } from "../../platforms/shared/settings/written.js";
 import { LONGEST_HORIZON } from "../../scenario/checks.js";
 import type { Overrides } from "../../scenario/overrides.js";
 import { scenarioSchema } from "../../scenario/schema.js";
-import { settingOverrides, text } from "./given.js";
+import { type Flags, settingOverrides, text } from "./given.js";
 import { readSloFlags } from "./sloFlags.js";
 
 /** Those of objectives, which say what they are: `rtoFrom` is --rto-from. */
@@ -112,7 +112,7 @@ const inBlock = (text: string): string => (/^\s*[\w-]+\s*=/.test(text) ? `{${tex
 export const inYaml = (field: string, text: string): string => (field.startsWith("objectives.") ? inBlock(text) : text);
 
 /** What the flags of a call say about the scenario. @throws InputProblems with all that say nothing. */
-export function overridesOf(flags: Readonly<Record<string, unknown>>): Overrides {
+export function overridesOf(flags: Flags): Overrides {
   const given = Object.entries(FIELDS).filter(([flag]) => flags[flag] !== undefined);
   const overrides = eachOf(
     ...given.map(([flag, { field, inYaml: written }]) => () => {

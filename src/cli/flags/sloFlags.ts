@@ -1,6 +1,6 @@
 import type { Argv } from "yargs";
 import type { Overrides } from "../../scenario/overrides.js";
-import { text } from "./given.js";
+import { type Flags, text } from "./given.js";
 
 /** The keys of `slo:`, by the flag that sets each. */
 const KEYS = { slo: "slo.target", window: "slo.window", "longer-than": "slo.longerThan" } as const;
@@ -20,7 +20,7 @@ export const withSloFlags = <T>(yargs: Argv<T>): Argv<T> =>
   ) as Argv<T>;
 
 /** Converts the SLO flags of a call into overrides of the scenario. */
-export const readSloFlags = (flags: Readonly<Record<string, unknown>>): Overrides =>
+export const readSloFlags = (flags: Flags): Overrides =>
   Object.fromEntries(
     Object.entries(KEYS).flatMap(([flag, key]) => (flags[flag] === undefined ? [] : [[key, String(flags[flag])]])),
   );

@@ -1,6 +1,7 @@
 import { accessSync, constants, existsSync, fstatSync, statfsSync, statSync } from "node:fs";
 import { dirname, extname, join } from "node:path";
 import { inputProblem } from "../../api/inputProblems.js";
+import { attempt } from "../../kernel/attempt.js";
 import { quoted } from "../../report/format/groundsText.js";
 import type { Flags } from "../flags/given.js";
 import { isSamePlace, type Place, placeOf, reasonOf } from "./place.js";
@@ -69,12 +70,8 @@ function isAllowed(path: string): boolean {
 
 /** Some file systems have no size, and say 0 of all. */
 function isFull(folder: string): boolean {
-  try {
-    const { blocks, bfree, bavail } = statfsSync(folder);
-    return blocks > 0 && (process.getuid?.() === 0 ? bfree : bavail) === 0;
-  } catch {
-    return false;
-  }
+  const { blocks = 0, bfree, bavail } = attempt(() => statfsSync(folder)) ?? {};
+  return blocks > 0 && (process.getuid?.() === 0 ? bfree : bavail) === 0;
 }
 
 /** No file is written that is read, or written for another flag: one of the two would be lost. */

@@ -1,5 +1,6 @@
 import { type BigIntStats, readlinkSync, realpathSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
+import { attempt } from "../../kernel/attempt.js";
 
 /** Where a file that was named leads to. */
 export interface Place {
@@ -24,19 +25,11 @@ export function placeOf(file: string): Place {
   if (found) return { path: found.isFile() ? realpathSync(file) : file, found };
   let path = resolve(file);
   for (let links = 0; links < MOST_LINKS; links++) {
-    const next = targetOf(path);
+    const next = attempt(() => readlinkSync(path));
     if (next === undefined) break;
     path = resolve(dirname(path), next);
   }
   return { path, found };
-}
-
-function targetOf(path: string): string | undefined {
-  try {
-    return readlinkSync(path);
-  } catch {
-    return undefined;
-  }
 }
 
 /** Would one of them be written over the other? Devices, pipes and what is given open take one after the other. */
@@ -48,17 +41,9 @@ export function isSamePlace(a: Place, b: Place): boolean {
 
 /** The one spelling of a file that is not there yet. */
 function spelt(path: string): string {
-  const folder = realFolder(dirname(path));
+  const folder = attempt(() => realpathSync(dirname(path))) ?? dirname(path);
   const name = basename(path);
   return join(folder, ignoresCase(folder) ? name.normalize("NFC").toLowerCase() : name);
-}
-
-function realFolder(folder: string): string {
-  try {
-    return realpathSync(folder);
-  } catch {
-    return folder;
-  }
 }
 
 /** Disks of Windows and macOS take "A.html" for "a.html": then they find the folder by its name in other letters too. */

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { inputProblem } from "../../api/inputProblems.js";
+import { attempt } from "../../kernel/attempt.js";
 import { build, hashOf } from "../../parallel/order.js";
 import { FORMATS, formatInForce, upgraded } from "../../results/formats.js";
 import { decoded, readBytes } from "../files.js";
@@ -79,12 +80,4 @@ function isEarlierRelease(other: string): boolean {
 function compareVersions(one: string, other: string): number {
   const [a, b] = [one, other].map((version) => version.split(/[.+]/).map(Number));
   return [0, 1, 2].map((i) => a![i]! - b![i]!).find((difference) => difference !== 0) ?? 0;
-}
-
-function attempt<Result>(work: () => Result): Result | undefined {
-  try {
-    return work();
-  } catch {
-    return undefined;
-  }
 }

@@ -1,8 +1,10 @@
-import { existsSync, readdirSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { InputProblems, inputProblem, problemsIn } from "../../api/inputProblems.js";
 import { printable } from "../../input/diagnostics/printable.js";
 import { type Problem, quote } from "../../input/diagnostics/problem.js";
+import { groupBy } from "../../kernel/collections.js";
+import { namesIn } from "../files.js";
 import { canonical, type Part, partIn } from "./part.js";
 
 type Read = Part & { readonly file: string };
@@ -64,14 +66,7 @@ const traitsOf = ({ shards, question: { command, flags, scenario } }: Part): Rec
 
 /** The parts of each question; of that with the most first. */
 function byQuestion(parts: readonly Read[]): Read[][] {
-  const groups = new Map<string, Read[]>();
-  for (const part of parts) {
-    const key = canonical(traitsOf(part));
-    groups
-      .set(key, groups.get(key) ?? [])
-      .get(key)!
-      .push(part);
-  }
+  const groups = groupBy(parts, (part) => canonical(traitsOf(part)));
   return [...groups.values()].sort((a, b) => b.length - a.length);
 }
 
@@ -126,12 +121,4 @@ function within(folder: string, pattern: string): string[] {
   const source = pattern.replace(/\*+|\W/g, (sign) => (sign[0] === "*" ? ".*" : sign === "?" ? "." : `\\${sign}`));
   const fits = new RegExp(`^(?!\\.)${source}$`);
   return (namesIn(folder) ?? []).filter((name) => fits.test(name)).map((name) => join(folder, name));
-}
-
-function namesIn(folder: string): string[] | undefined {
-  try {
-    return readdirSync(folder).sort();
-  } catch {
-    return undefined;
-  }
 }

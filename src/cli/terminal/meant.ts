@@ -40,7 +40,7 @@ export class InOtherWords extends Error {
 const REPEATABLE = new Set(["_", "scenarios", "others", "files", "set", "threshold", "phases", "fault", "vary"]);
 
 /** A flag given twice says two things, of which one would be taken silently. @throws InputProblems naming each such flag. */
-export function requireOnce(flags: Readonly<Record<string, unknown>>): void {
+export function requireOnce(flags: Flags): void {
   const problems = Object.entries(flags).flatMap(([flag, given]) => {
     if (!Array.isArray(given) || REPEATABLE.has(flag) || typeof given[0] === "boolean") return [];
     const values = given.map((value) => JSON.stringify(value)).join(" and ");

@@ -1,6 +1,7 @@
 import { writeSync } from "node:fs";
 import { duration } from "../../input/format/numbers.js";
 import { YEAR } from "../../input/units/time.js";
+import { exactly } from "../../kernel/statistics/estimates.js";
 import type { Progress, SoFar } from "../../study/method/ask.js";
 import { Exit } from "./exit.js";
 
@@ -11,10 +12,7 @@ const EVERY_MS = 200;
 const BLANK = "\r\x1b[K";
 
 /** To two digits, as a figure deserves that is not final. */
-const roughly = (seconds: number) => {
-  const mean = Number(seconds.toPrecision(2));
-  return { mean, low: mean, high: mean, level: 1 };
-};
+const roughly = (seconds: number) => exactly(Number(seconds.toPrecision(2)));
 
 function inWords(known: SoFar): string {
   if (known === null) return "";

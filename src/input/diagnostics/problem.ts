@@ -57,3 +57,6 @@ export function quote(value: unknown): string {
   const short = text.length > 40 ? `${text.slice(0, 37)}…` : text;
   return typeof value === "string" ? JSON.stringify(short) : short;
 }
+
+/** What a reader returns in place of its result when the input is invalid. */
+export type InvalidInput = { readonly problems: readonly Problem[] };

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { omitUndefined } from "../../kernel/collections.js";
 import { quote } from "../diagnostics/problem.js";
 import { block, count, duration, positive, quantity, rate } from "../document/fields.js";
 import { parseDuration } from "../units/duration.js";
@@ -153,9 +154,5 @@ export const life: z.ZodType<LawNotation> = z
 
 /** The keys that are there, sorted. */
 function given(of: object): string {
-  return Object.entries(of)
-    .filter(([, value]) => value !== undefined)
-    .map(([key]) => key)
-    .sort()
-    .join(" ");
+  return Object.keys(omitUndefined(of)).sort().join(" ");
 }

@@ -1,5 +1,5 @@
 import type { Assumption } from "./assumption.js";
-import type { Catalogue, Preset } from "./presets.js";
+import type { Catalogue } from "./presets.js";
 
 /** Presets of which more is better for the service. Of every other duration, rate (a life is given as one) or share less is. */
 const MORE_IS_BETTER = /(^|\.)(coverage|success|stops)$/;
@@ -14,7 +14,7 @@ export function atBothEnds(
   for (const id of new Set(assumptions.map(({ preset }) => preset))) {
     const preset = catalogue.presets.get(id);
     if (preset?.low === undefined || preset.high === undefined) continue;
-    const [better, worse] = ends(id, preset);
+    const [better, worse] = MORE_IS_BETTER.test(id) ? [preset.high, preset.low] : [preset.low, preset.high];
     good.set(id, { ...preset, value: better });
     bad.set(id, { ...preset, value: worse });
   }
@@ -23,7 +23,3 @@ export function atBothEnds(
 
 /** The unfavourable end of an assumption's range, in words. */
 export const worstOf = ({ preset, low, high }: Assumption): string => (MORE_IS_BETTER.test(preset) ? low : high) ?? "";
-
-function ends(id: string, { low, high }: Preset): [unknown, unknown] {
-  return MORE_IS_BETTER.test(id) ? [high, low] : [low, high];
-}

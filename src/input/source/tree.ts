@@ -1,4 +1,5 @@
 import { isAlias, isMap, isScalar, isSeq, LineCounter, parseAllDocuments, type YAMLError } from "yaml";
+import { attempt } from "../../kernel/attempt.js";
 import { withoutJsonComments } from "../yaml/pasted.js";
 import { withSpaces } from "../yaml/wrongBlank.js";
 import { yamlExcess } from "../yaml/yamlScan.js";
@@ -56,13 +57,7 @@ export function treesOf(source: Source): Tree[] {
   return isJson ? inJson({ ...source, text }) : inYaml({ ...source, text });
 }
 
-function isSound(json: string): boolean {
-  try {
-    return typeof JSON.parse(json) === "object";
-  } catch {
-    return false;
-  }
-}
+const isSound = (json: string): boolean => typeof attempt(() => JSON.parse(json)) === "object";
 
 const JSON_TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]\n]|[^\s,:{}[\]"]+/g;
 const DEEPEST = 200;

@@ -1,4 +1,5 @@
 import { type Document, LineCounter, parseDocument, visit } from "yaml";
+import { attempt } from "../../kernel/attempt.js";
 import { type Finding, MOST_PROBLEMS, type PathPart, type Problem, pathText } from "../diagnostics/problem.js";
 import { escapeReservedSigns, insideFence, withoutJsonComments } from "./pasted.js";
 import { withSpaces } from "./wrongBlank.js";
@@ -39,12 +40,10 @@ const ODD = /"(<<|__proto__)":|" | "|[^ -~€£]|\\/;
 function asProgramsWrite(text: string): unknown {
   if (!text.startsWith('{"') || text.length > SHORT.characters || ODD.test(text)) return undefined;
   if (text.split(/[[{]/).length > SHORT.blocks) return undefined;
-  try {
+  return attempt(() => {
     const data: unknown = JSON.parse(text);
     return JSON.stringify(data) === text ? data : undefined;
-  } catch {
-    return undefined;
-  }
+  });
 }
 
 function parsed(written: string, file: string, most: Limits): YamlText {

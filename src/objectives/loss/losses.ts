@@ -9,11 +9,12 @@ import { formatDuration } from "../../input/units/duration.js";
 import { YEAR } from "../../input/units/time.js";
 import type { Law } from "../../kernel/distributions/law.js";
 import { remembered } from "../../kernel/remembered.js";
-import { exactly, together } from "../../kernel/statistics/estimates.js";
+import { exactly, times, together } from "../../kernel/statistics/estimates.js";
 import type { Interval } from "../../kernel/statistics/interval.js";
 import type { Known, Purchase } from "../objective.js";
 import type { LossByCause } from "../results.js";
 import { type Age, behind, between, cutAt, ENDLESS } from "./ages.js";
+import { formatStaleCopy, SCHEDULED_COPIES } from "./schedule.js";
 
 /** Incidents that lose data in one way. */
 export interface Loss {
@@ -68,12 +69,10 @@ export function restoredFrom({ scenario: { spec, state }, design }: Purchase, of
   });
 }
 
-const COPIES = { backup: "backup", logs: "shipped log", snapshot: "snapshot" } as const;
-
 /** What disruptions of a class lose, or any, in words; empty: nothing. */
 export function lostBy(known: Known, of?: DisruptionClass): string[] {
-  const restored = restoredFrom(known, of).map(
-    (copy) => `the newest ${COPIES[copy.from]} can be ${formatDuration(oldest(copy))} old`,
+  const restored = restoredFrom(known, of).map((copy) =>
+    formatStaleCopy({ name: SCHEDULED_COPIES[copy.from]!, maxAge: oldest(copy) }),
   );
   const own = of === "corruption" ? null : lostByNature(known);
   return [...new Set(restored), ...(own ? [own] : [])];
@@ -172,5 +171,5 @@ function destroying(spec: ClusterSpec, isAsked: (disruption: DisruptionClass) =>
   );
 }
 /** A share of incidents; of none there are none, however little is known of them. */
-export const scaled = ({ mean, low, high, level }: Interval, share: number): Interval =>
-  share === 0 ? exactly(0) : { mean: mean === null ? null : mean * share, low: low * share, high: high * share, level };
+export const scaled = (estimate: Interval, share: number): Interval =>
+  share === 0 ? exactly(0) : times(estimate, share);

@@ -1,7 +1,7 @@
 import { formatDuration } from "../../input/units/duration.js";
 import type { LossByCause, RpoResult } from "../results.js";
 
-const SCHEDULED_COPIES: Readonly<Partial<Record<LossByCause["from"], string>>> = {
+export const SCHEDULED_COPIES: Readonly<Partial<Record<LossByCause["from"], string>>> = {
   backup: "backup",
   logs: "shipped log",
   snapshot: "snapshot",

@@ -1,5 +1,6 @@
 import { architectureNamed } from "../../architectures/registry.js";
 import { YEAR } from "../../input/units/time.js";
+import { groupBy } from "../../kernel/collections.js";
 import { priceNode } from "../../study/cost.js";
 import { findCluster } from "../environment/cluster.js";
 import { boundTotalCost, priceWithoutFailures } from "../environment/variants.js";
@@ -27,11 +28,8 @@ export function findMoreSizes(
   const best = judged.find(({ feasible }) => feasible);
   const toBeat = best ? totalCost(best, terms) : Number.POSITIVE_INFINITY;
   const family = ({ architecture, repairContract }: Candidate): string => `${architecture} ${repairContract}`;
-  return [...new Set(judged.map(({ candidate }) => family(candidate)))].flatMap((name) => {
-    const leader = findLeader(
-      judged.filter(({ candidate }) => family(candidate) === name),
-      terms,
-    );
+  return [...groupBy(judged, ({ candidate }) => family(candidate))].flatMap(([name, members]) => {
+    const leader = findLeader(members, terms);
     if (!leader) return [];
     const { candidate } = leader;
     const architecture = architectureNamed(candidate.architecture)!;

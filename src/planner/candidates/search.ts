@@ -1,7 +1,7 @@
 import { bisect, geometricMean } from "../../kernel/math/bisection.js";
 import { findCluster } from "../environment/cluster.js";
 import { boundTotalCost, choosePractices, listVariants } from "../environment/variants.js";
-import { type Judgement, judge, misfits, type Price, priceOf, type Terms } from "../evaluation/judge.js";
+import { asking, type Judgement, judge, misfits, type Price, priceOf, type Terms } from "../evaluation/judge.js";
 import type { Effort } from "../evaluation/known.js";
 import { cautious, type Gauge } from "../evaluation/measure.js";
 import type { Asked } from "../question.js";
@@ -43,6 +43,10 @@ export function insteadText(
 export function priced({ gauge }: Market, candidate: Candidate, terms: Terms): Price {
   return priceOf(candidate, gauge.measure(candidate), terms);
 }
+
+/** The total cost per year: its mean, or its upper bound if there is no mean. */
+export const estimateTotal = (market: Market, candidate: Candidate, terms: Terms): number =>
+  cautious(priced(market, candidate, terms).total);
 
 interface Ranked {
   readonly candidate: Candidate;
@@ -126,6 +130,4 @@ export function shortest(
 }
 
 /** The terms with another recovery time; seconds. */
-export function withRto(terms: Terms, rto: number | undefined): Terms {
-  return { ...terms, objectives: { ...terms.objectives, rto } };
-}
+export const withRto = (terms: Terms, rto: number | undefined): Terms => asking(terms, "rto", rto);

@@ -39,13 +39,8 @@ export function todayOf(asked: Asked, terms: Terms): Today | { readonly problem:
   const fit = tried.filter((one): one is Candidate => typeof one !== "string");
   const known = likeliest(fit, asked.base, settings);
   // What an earlier plan set may be there by now.
-  const set = () =>
-    likeliest(
-      fit.flatMap((one) => withAnySettings(free, one, terms)),
-      asked.base,
-      settings,
-    );
-  const candidate = known ?? (settings === undefined ? undefined : set());
+  const set = () => fit.flatMap((one) => withAnySettings(free, one, terms));
+  const candidate = known ?? (settings === undefined ? undefined : likeliest(set(), asked.base, settings));
   if (fit.length > 0 && !candidate) return { problem: unknownSettings(asked, fit) };
   const copies = hostsSeveral(architecture, asked.base) ? 1 : asked.services;
   const name = { architecture: architecture.name, nodes, copies, repairContract: contract ?? null, settings: null };

@@ -1,5 +1,5 @@
 import { architectureNamed, designsThat } from "../../architectures/registry.js";
-import type { Problem } from "../../input/diagnostics/problem.js";
+import type { InvalidInput } from "../../input/diagnostics/problem.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { atMost } from "../../objectives/verdict.js";
 import type { CapacityResult, CapacityStep } from "../../results/capacity.js";
@@ -35,7 +35,7 @@ export interface CapacityOptions {
 export function capacity(
   question: Question,
   { zones, dateAfter, progress }: CapacityOptions = {},
-): CapacityResult | { readonly problems: readonly Problem[] } {
+): CapacityResult | InvalidInput {
   const asked = readQuestion(question);
   if ("problems" in asked) return asked;
   const { base, demand: curve } = asked;

@@ -1,6 +1,6 @@
 import { architectureNamed, designsThat, UNNAMED } from "../../architectures/registry.js";
 import { doesOneJob, spansSites } from "../../cluster/traits.js";
-import type { Problem } from "../../input/diagnostics/problem.js";
+import type { InvalidInput, Problem } from "../../input/diagnostics/problem.js";
 import { getOrCompute } from "../../kernel/remembered.js";
 import { type Begun, pool, task } from "../../kernel/tasks/task.js";
 import { exactFigures } from "../../metrics/exact.js";
@@ -50,13 +50,10 @@ interface Sized extends Question {
   readonly copies: number;
 }
 
-type Found = Sized | { readonly problems: readonly Problem[] };
+type Found = Sized | InvalidInput;
 
 /** The sizes of the design that is asked for; or why the question means nothing to it. */
-export function sizesOf(
-  asked: Asked,
-  progress: Progress = () => {},
-): Sizes | { readonly problems: readonly Problem[] } {
+export function sizesOf(asked: Asked, progress: Progress = () => {}): Sizes | InvalidInput {
   const architecture = architectureOf(asked);
   const spread = spreadOf(asked, architecture);
   if (typeof spread === "object") return { problems: [spread] };
@@ -141,7 +138,7 @@ export function aloneDown(asked: Asked): number {
 /** What is asked of a load, where there is none: only how many nodes must serve. */
 const UNASKED: Document = { stream: undefined, requests: undefined, pattern: undefined };
 
-function contender(asked: Asked, changes: Document): Question | { readonly problems: readonly Problem[] } {
+function contender(asked: Asked, changes: Document): Question | InvalidInput {
   const read = scenarioWith(asked, { ...UNASKED, ...changes });
   // What stands there was put together here: its place in the text says nothing to anybody.
   if ("problems" in read) return { problems: read.problems.map((problem) => ({ ...problem, line: undefined })) };
@@ -150,7 +147,7 @@ function contender(asked: Asked, changes: Document): Question | { readonly probl
   return { problems: fitted.complaints.map(({ path, ...said }) => ({ file: asked.question.fileName, path, ...said })) };
 }
 
-function possible<T extends object>(found: T | { readonly problems: readonly Problem[] }): T {
+function possible<T extends object>(found: T | InvalidInput): T {
   if ("problems" in found) throw new Error(found.problems[0]?.message);
   return found as T;
 }

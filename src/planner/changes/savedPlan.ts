@@ -1,7 +1,7 @@
+import { attempt } from "../../kernel/attempt.js";
 import { FORMATS, formatInForce, upgraded } from "../../results/formats.js";
 import { jsonText } from "../../results/json.js";
-import type { PlanResult } from "../../results/plan.js";
-import { planSchema } from "../../results/plan.js";
+import { type PlanResult, planSchema } from "../../results/plan.js";
 
 /** A plan as it is kept in a file: as `--json` prints it, and what it is. */
 export const planToSave = (plan: PlanResult): string => jsonText({ ...plan, format: formatInForce("plan") });
@@ -11,14 +11,12 @@ export const planToSave = (plan: PlanResult): string => jsonText({ ...plan, form
  * when it holds something else, its version where a later program wrote it.
  */
 export function savedPlan(text: string): PlanResult | { readonly newer: string } | undefined {
-  try {
+  return attempt(() => {
     const known = upgraded(JSON.parse(text, unbounded) as Record<string, unknown>, FORMATS.plan);
     if ("newer" in known) return known;
     const plan = known.document;
     return planSchema.safeParse(JSON.parse(jsonText(plan))).success ? (plan as unknown as PlanResult) : undefined;
-  } catch {
-    return undefined;
-  }
+  });
 }
 
 /** JSON has no word for the bound that there is not. */

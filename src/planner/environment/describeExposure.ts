@@ -1,5 +1,6 @@
 import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
 import { YEAR } from "../../input/units/time.js";
+import { listSubsets } from "../../kernel/collections.js";
 import { getOrCompute } from "../../kernel/remembered.js";
 import { calibrateOutage } from "../../scenario/environment/calibration.js";
 import { checkChanges, type EnvironmentName, environmentFields } from "../../scenario/environment/environmentSchema.js";
@@ -24,10 +25,8 @@ export function describeExposure(asked: Asked, changes: Document, cluster: Scena
   const { environment, needs, base } = asked;
   if (!environment) return undefined;
   const name = nameEnvironment(asked, cluster.prices.name);
-  const share = (about: unknown[], find: () => Exposure): Exposure => {
-    const key = JSON.stringify([name, ...about]);
-    return getOrCompute(environment.exposures, key, find);
-  };
+  const share = (about: unknown[], find: () => Exposure): Exposure =>
+    getOrCompute(environment.exposures, JSON.stringify([name, ...about]), find);
   const domains = cluster.spec.sites?.map(({ kind, within, first, end }) => [kind, within, end > first]);
   // Which outages remain depends on the storage and on where the nodes are. How long they last does not.
   return share([cluster.environment.otherOutages.map(({ origin }) => origin), domains ?? null], () => {
@@ -37,9 +36,7 @@ export function describeExposure(asked: Asked, changes: Document, cluster: Scena
       const helps = (practice: PracticeName): boolean =>
         (describe([practice])?.unavailability ?? 1) < today.unavailability;
       const open = needs.constraints?.newPractices === false ? [] : PRACTICE_NAMES.filter(helps);
-      const others = Array.from({ length: (1 << open.length) - 1 }, (_, i) =>
-        open.filter((_, bit) => (i + 1) & (1 << bit)),
-      );
+      const others = listSubsets(open).slice(1);
       const all = [today, ...others.flatMap((practices) => describe(practices) ?? [])];
       const byPrice = all.toSorted((a, b) => sumHours(a) - sumHours(b) || a.unavailability - b.unavailability);
       // Credits depend on how often outages happen as well as on their sum, so no combination can be ruled out for them.
@@ -96,6 +93,5 @@ export function describePractices(
 function intern({ environment }: Asked, disruption: DisruptionSpec): DisruptionSpec {
   const { origin, stops, every, found, mended } = disruption;
   const key = [origin, stops, ...[every, found, mended].flatMap(({ mean, variance }) => [mean, variance])].join();
-  if (environment && !environment.disruptions.has(key)) environment.disruptions.set(key, disruption);
-  return environment?.disruptions.get(key) ?? disruption;
+  return environment ? getOrCompute(environment.disruptions, key, () => disruption) : disruption;
 }

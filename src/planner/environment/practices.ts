@@ -39,7 +39,7 @@ export function tagPractices(names: readonly string[]): string {
 export const labelPractice = (name: string): string => LABELS[name as PracticeName] ?? name;
 
 /** Joins phrases as "a, b and c". */
-const joinWithAnd = (phrases: readonly string[]): string =>
+export const joinWithAnd = (phrases: readonly string[]): string =>
   phrases.length < 2 ? phrases.join("") : `${phrases.slice(0, -1).join(", ")} and ${phrases.at(-1)}`;
 
 /** Lists practices in a sentence: "canary releases and on-call". */

@@ -1,6 +1,7 @@
 import type { Assumption } from "../../input/presets/assumption.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { YEAR } from "../../input/units/time.js";
+import { omitUndefined } from "../../kernel/collections.js";
 import type { EnvironmentSummary } from "../../results/planEnvironment.js";
 import type { EnvironmentName } from "../../scenario/environment/environmentSchema.js";
 import type { Candidate } from "../candidates/candidates.js";
@@ -68,7 +69,7 @@ export function writeEnvironment(scenario: Document, { exposure, copies }: Candi
   const hours = sumHours(adopted) / copies;
   return {
     ...scenario,
-    ...Object.fromEntries(Object.entries(adopted.keys).filter(([, value]) => value !== undefined)),
+    ...omitUndefined(adopted.keys),
     ...(hours > 0 && { staffHours: Number(scenario.staffHours ?? 0) + hours }),
     ...((objectives.rto ?? objectives.rpo) !== undefined && { objectives: { ...objectives, covers: "cluster" } }),
   };

@@ -1,5 +1,6 @@
 import type { WrittenDomain } from "../../cluster/site/sitesSection.js";
 import { spansSites, type Traits } from "../../cluster/traits.js";
+import { omitUndefined } from "../../kernel/collections.js";
 import { listSites, placeInEnvironment } from "../../scenario/environment/placement.js";
 import type { Written } from "../../scenario/schema.js";
 import type { Placement } from "../candidates/variants/places.js";
@@ -41,6 +42,6 @@ export function addUpkeep(asked: Asked, design: Traits, placement: Placement): P
 /** The environment names its domains with a slash, which a scenario may not. */
 const makeWritable = ({ name, inside, ...domain }: WrittenDomain): WrittenDomain => ({
   name: name.split("/").toReversed().join(" of "),
-  ...Object.fromEntries(Object.entries(domain).filter(([, value]) => value !== undefined)),
+  ...omitUndefined(domain),
   ...(inside && { inside: inside.map(makeWritable) }),
 });

@@ -3,14 +3,14 @@ import { phrase } from "../../input/format/said.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { YEAR } from "../../input/units/time.js";
 import { maxBy } from "../../kernel/collections.js";
-import { times } from "../../kernel/statistics/estimates.js";
+import { exactly, times } from "../../kernel/statistics/estimates.js";
 import type { Decider } from "../../results/plan.js";
 import type { Candidate } from "../candidates/candidates.js";
 import { nameBeside, nameOf } from "../candidates/names.js";
-import { cheapest, type Market, priced, withBestPractices } from "../candidates/search.js";
+import { cheapest, estimateTotal, type Market, withBestPractices } from "../candidates/search.js";
 import { withPractices } from "../environment/variants.js";
 import { type Judgement, judge, stated, type Terms, without } from "../evaluation/judge.js";
-import { cautious, secondsDown } from "../evaluation/measure.js";
+import { secondsDown } from "../evaluation/measure.js";
 import { label } from "../sensitivity/relax.js";
 import { tied } from "./judged.js";
 
@@ -71,8 +71,7 @@ function missing(
 }
 
 function saves(market: Market, { candidate }: Judgement, other: Candidate, terms: Terms): string {
-  const of = (one: Candidate) => cautious(priced(market, one, terms).total);
-  const less = of(candidate) - of(other);
+  const less = estimateTotal(market, candidate, terms) - estimateTotal(market, other, terms);
   return less > 0 ? `costs ${sum(less, candidate.scenario.prices.currency)} a year less` : "costs no more";
 }
 
@@ -95,11 +94,10 @@ function price(
   if (!free || free.candidate.id === candidate.id) return [];
   const { currency } = candidate.scenario.prices;
   const longer = secondsDown(free.measured) - secondsDown(measured);
-  const total = (one: Candidate, under: Terms) => cautious(priced(market, one, under).total);
-  const costs = (one: Candidate) => total(one, terms) - total(one, unpriced);
+  const costs = (one: Candidate) => estimateTotal(market, one, terms) - estimateTotal(market, one, unpriced);
   const saved = sum(costs(free.candidate) - costs(candidate), currency);
   const dearer = sum(candidate.infrastructure - free.candidate.infrastructure, currency);
-  const down = duration(times({ mean: longer, low: longer, high: longer, level: 1 }, 1));
+  const down = duration(exactly(longer));
   const worth = decides === "slaCredit" ? `for which customers are paid back ${saved} more` : `which costs ${saved}`;
   const verdict = tied(market, chosen, free, terms) ? "the money is about even" : "the money decides";
   const text = `${verdict}: ${nameBeside(free.candidate, candidate)} would meet the objectives too, but is down ${down} a year longer, ${worth}; this costs ${dearer} a year more to have`;
@@ -108,7 +106,7 @@ function price(
 
 /** Two objectives or more are each enough to exclude what costs less: the design that comes nearest, with all that it misses. */
 function together(market: Market, chosen: Judgement, terms: Terms): Decider[] {
-  const total = (one: Candidate) => cautious(priced(market, one, terms).total);
+  const total = (one: Candidate) => estimateTotal(market, one, terms);
   const own = total(chosen.candidate);
   const cheaper = withBestPractices(market, terms).filter((one) => one.infrastructure < own && total(one) < own);
   cheaper.sort((a, b) => total(a) - total(b));
@@ -127,7 +125,7 @@ function whatWasSet(market: Market, { candidate }: Judgement, terms: Terms): Dec
   const { currency } = scenario.prices;
   const more = infrastructure - plain!.infrastructure;
   const price = more < 1 ? "costs nothing" : `costs ${sum(more, currency)} a year`;
-  const less = cautious(priced(market, plain!, terms).total) - cautious(priced(market, candidate, terms).total);
+  const less = estimateTotal(market, plain!, terms) - estimateTotal(market, candidate, terms);
   const without =
     misses.length > 0 ? misses.map(({ text }) => text).join("; ") : `it comes to ${sum(less, currency)} a year more`;
   return [{ decides: "settings", instead: plain!.id, text: `${set!.words} ${price}; without, ${without}` }];

@@ -3,10 +3,10 @@ import { YEAR } from "../../input/units/time.js";
 import { plus, times } from "../../kernel/statistics/estimates.js";
 import type { CandidateName, Judged } from "../../results/plan.js";
 import type { Candidate } from "../candidates/candidates.js";
-import { type Market, priced } from "../candidates/search.js";
+import { estimateTotal, type Market, priced } from "../candidates/search.js";
 import { priceEnvironment } from "../environment/variants.js";
 import { type Judgement, priceOf, type Terms } from "../evaluation/judge.js";
-import { addSimulatedInterval, cautious } from "../evaluation/measure.js";
+import { addSimulatedInterval } from "../evaluation/measure.js";
 
 const TIE = "a tie: what it costs in total cannot be told from the advice";
 
@@ -79,20 +79,12 @@ function dearer(market: Market, judgement: Judgement, chosen: Judgement, terms: 
     const down = ({ unavailability }: typeof measured) => duration(times(unavailability, YEAR));
     return `costs the same and is down ${down(measured)} a year, the advice ${down(chosen.measured)}`;
   }
-  const more =
-    cautious(priced(market, candidate, terms).total) - cautious(priced(market, chosen.candidate, terms).total);
+  const more = estimateTotal(market, candidate, terms) - estimateTotal(market, chosen.candidate, terms);
   return `costs ${sum(more, candidate.scenario.prices.currency)} a year more`;
 }
 
 /** The name alone of what could be bought. */
-export function named({
-  id,
-  architecture,
-  nodes,
-  repairContract,
-  copies,
-  settings,
-  practices,
-}: CandidateName): CandidateName {
+export function named(candidate: CandidateName): CandidateName {
+  const { id, architecture, nodes, repairContract, copies, settings, practices } = candidate;
   return { id, architecture, nodes, repairContract, settings, copies, ...(practices && { practices }) };
 }

@@ -6,7 +6,7 @@ import type { Decider } from "../../results/plan.js";
 import type { Estimate } from "../../results/result.js";
 import { estimateLostWork } from "../../study/outageCost.js";
 import { nameOf } from "../candidates/names.js";
-import { type Market, priced } from "../candidates/search.js";
+import { estimateTotal, type Market } from "../candidates/search.js";
 import { heldTo, type Judgement, priceOf, type Terms } from "../evaluation/judge.js";
 import { addSimulatedInterval, cautious, secondsDown } from "../evaluation/measure.js";
 import { savedEvery } from "../evaluation/savedEvery.js";
@@ -67,9 +67,9 @@ const upTo = (estimate: Estimate, told: (estimate: Estimate) => string): string 
 
 /** Of what is too close to tell nothing may be claimed but what it costs. */
 function untold(market: Market, { candidate }: Judgement, others: readonly Judgement[], terms: Terms): string[] {
-  const own = cautious(priced(market, candidate, terms).total);
+  const own = estimateTotal(market, candidate, terms);
   const unclear = others.filter((other) => other.unclear);
-  const cheaper = unclear.filter((other) => cautious(priced(market, other.candidate, terms).total) < own);
+  const cheaper = unclear.filter((other) => estimateTotal(market, other.candidate, terms) < own);
   const dearer = unclear.length - cheaper.length;
   const names = cheaper.map((other) => nameOf(other.candidate)).join("; ");
   return [
@@ -91,12 +91,12 @@ function interval({ candidate }: Judgement): string[] {
 }
 
 function runnerUp(market: Market, { candidate }: Judgement, others: readonly Judgement[], terms: Terms): string[] {
-  const total = (judgement: Judgement) => cautious(priced(market, judgement.candidate, terms).total);
+  const total = (judgement: Judgement) => estimateTotal(market, judgement.candidate, terms);
   const next = others
     .filter((other) => other.feasible && other.candidate.architecture !== candidate.architecture)
     .sort((a, b) => total(a) - total(b))[0];
   if (!next) return [];
-  const more = cautious(priced(market, next.candidate, terms).total) - cautious(priced(market, candidate, terms).total);
+  const more = total(next) - estimateTotal(market, candidate, terms);
   const costs = more > 0 ? `${sum(more, candidate.scenario.prices.currency)} a year more` : "the same";
   return [
     `the next best design${market.isShortlist ? " of those shown" : ""}, ${nameOf(next.candidate)}, costs ${costs}`,

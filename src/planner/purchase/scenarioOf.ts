@@ -1,3 +1,4 @@
+import { omitUndefined } from "../../kernel/collections.js";
 import { latencyP99 } from "../../objectives/latencyP99.js";
 import type { Candidate } from "../candidates/candidates.js";
 import type { Document } from "../document.js";
@@ -14,7 +15,7 @@ export function scenarioOf(asked: Asked, candidate: Candidate): Document {
   const { changes, scenario } = candidate;
   const { needs: stated = {}, expect: _, ...document } = asked.document as Document & { needs?: WrittenNeeds };
   const { data, downtimeCost, slaCredit, horizon, objectives } = stated;
-  const cluster = defined({
+  const cluster = omitUndefined({
     ...document,
     ...changes,
     state: scenario.state,
@@ -74,11 +75,8 @@ function restoreTime({ needs }: Asked): string | undefined {
 
 const block = (value: unknown): Document => (value ?? {}) as Document;
 
-const defined = (fields: Document): Document =>
-  Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
-
 /** A block that says something; undefined for an empty one. */
 function filled(fields: Document): Document | undefined {
-  const said = defined(fields);
+  const said = omitUndefined(fields);
   return Object.keys(said).length === 0 ? undefined : said;
 }

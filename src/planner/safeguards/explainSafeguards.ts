@@ -2,14 +2,13 @@ import { said } from "../../input/format/said.js";
 import { formatDuration } from "../../input/units/duration.js";
 import type { Safeguards } from "../../results/safeguards.js";
 import type { Candidate } from "../candidates/candidates.js";
+import { joinWithAnd } from "../environment/practices.js";
 import { SELF_FENCING } from "./listSafeguards.js";
 
 /** Says which safeguards of a design an existing cluster may lack, because the scenario does not describe them. */
 export function formatAdditions({ included }: Safeguards): string[] {
   const added = included.filter((one) => one.added).map(({ text }) => text);
-  if (added.length === 0) return [];
-  const last = added.pop();
-  return [`make sure it has ${added.length > 0 ? `${added.join(", ")} and ` : ""}${last}`];
+  return added.length === 0 ? [] : [`make sure it has ${joinWithAnd(added)}`];
 }
 
 /** Returns the notes on what the safeguards of a recommendation assume. */

@@ -1,3 +1,4 @@
+import { minBy } from "../../kernel/collections.js";
 import { anytimeMargin } from "../../kernel/statistics/means/anytime.js";
 
 /** One that takes part in a race: known by replications, of which the same number is of the same storms for everybody. */
@@ -111,10 +112,7 @@ export class Field {
   /** Of those that surely keep every limit the one that costs least at the worst: nobody leads by luck in a few replications. */
   leader(alive: readonly number[]): number | null {
     const sure = alive.filter((one) => this.limits(one).every((k) => this.mean(one, k) + this.margin(one, k) <= 0));
-    return sure.reduce<number | null>(
-      (best, one) => (best === null || this.atMost(one) < this.atMost(best) ? one : best),
-      null,
-    );
+    return sure.length === 0 ? null : minBy(sure, (one) => this.atMost(one));
   }
 
   /** How much more one costs than another, of the storms that both have met. */

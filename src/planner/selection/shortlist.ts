@@ -1,4 +1,4 @@
-import { groupBy } from "../../kernel/collections.js";
+import { groupBy, minBy } from "../../kernel/collections.js";
 import { objectiveNamed } from "../../objectives/registry.js";
 import type { Search } from "../../results/plan.js";
 import type { Progress } from "../../study/method/ask.js";
@@ -54,10 +54,8 @@ export function shortlist(
   // A race sees the cluster alone, and cannot tell how the environment's outages delay work.
   if (hasEnvironment && terms.objectives.deadline) return { candidates, search: null };
   const fit = candidates.filter((candidate) => misfits(candidate, terms).length === 0);
-  const groups = groupsOf(
-    fit.flatMap((one) => listContendingVariants(one, terms)),
-    terms,
-  );
+  const contending = fit.flatMap((one) => listContendingVariants(one, terms));
+  const groups = groupsOf(contending, terms);
   const kept = new Set([...cheapestOfEach(candidates), ...nearest.slice(0, NEAREST)]);
   const open: Candidate[] = [];
   let draws = 0;
@@ -132,10 +130,6 @@ function groupsOf(candidates: readonly Candidate[], terms: Terms): Candidate[][]
 }
 
 function cheapestOfEach(candidates: readonly Candidate[]): Candidate[] {
-  const best = new Map<string, Candidate>();
-  for (const one of candidates) {
-    const known = best.get(one.architecture);
-    if (!known || one.infrastructure < known.infrastructure) best.set(one.architecture, one);
-  }
-  return [...best.values()];
+  const groups = groupBy(candidates, ({ architecture }) => architecture);
+  return [...groups.values()].map((group) => minBy(group, ({ infrastructure }) => infrastructure));
 }

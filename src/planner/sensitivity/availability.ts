@@ -1,9 +1,8 @@
 import { share } from "../../input/format/numbers.js";
 import { exactly } from "../../kernel/statistics/estimates.js";
 import type { Flip } from "../../results/plan.js";
-import { cheapest, insteadText, type Market, priced, withEveryVariant } from "../candidates/search.js";
-import { type Judgement, judge, type Terms } from "../evaluation/judge.js";
-import { cautious } from "../evaluation/measure.js";
+import { cheapest, estimateTotal, insteadText, type Market, withEveryVariant } from "../candidates/search.js";
+import { asking, type Judgement, judge, type Terms } from "../evaluation/judge.js";
 
 /** As share of the unavailability, on this side of an availability at which the advice flips. */
 const ASIDE = 1e-6;
@@ -14,10 +13,10 @@ const BEYOND = 1.01;
 export function availabilityFlips(market: Market, chosen: Judgement, terms: Terms): (Flip | null)[] {
   const { availability } = terms.objectives;
   if (availability === undefined) return [];
-  const own = cautious(priced(market, chosen.candidate, terms).total);
-  const free = asking(terms, 0);
+  const own = estimateTotal(market, chosen.candidate, terms);
+  const free = asking(terms, "availability", 0);
   const cheaper = withEveryVariant(market).candidates.filter(
-    (candidate) => candidate.infrastructure < own && cautious(priced(market, candidate, terms).total) < own,
+    (candidate) => candidate.infrastructure < own && estimateTotal(market, candidate, terms) < own,
   );
   const enough = cheaper
     .filter((candidate) => judge(market.gauge, candidate, free, "thorough").feasible)
@@ -27,11 +26,6 @@ export function availabilityFlips(market: Market, chosen: Judgement, terms: Term
     flipAt(market, chosen, terms, chosen.measured.unavailability.high, "above"),
   ];
 }
-
-const asking = (terms: Terms, availability: number): Terms => ({
-  ...terms,
-  objectives: { ...terms.objectives, availability },
-});
 
 /**
  * The flip at an unavailability, if the advice is as it is on this side, and another one on the other: where more is asked than the chosen
@@ -44,7 +38,7 @@ function flipAt(
   unavailability: number,
   direction: Flip["direction"],
 ): Flip | null {
-  const adviceAt = (down: number) => cheapest(market, asking(terms, 1 - down), "thorough")?.candidate;
+  const adviceAt = (down: number) => cheapest(market, asking(terms, "availability", 1 - down), "thorough")?.candidate;
   const [near, far] =
     direction === "below"
       ? [unavailability * (1 - ASIDE), unavailability * BEYOND]

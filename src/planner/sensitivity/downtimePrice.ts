@@ -25,26 +25,16 @@ function dearerDowntime(market: Market, chosen: Candidate, terms: Terms): Flip |
   const crossings = crossingsOf(market, chosen, terms).filter(
     ({ at, steeper }) => !steeper && at > terms.downtimeCost && at < most,
   );
-  return confirmed(
-    market,
-    chosen,
-    terms,
-    crossings.sort((a, b) => a.at - b.at),
-    "above",
-  );
+  crossings.sort((a, b) => a.at - b.at);
+  return confirmed(market, chosen, terms, crossings, "above");
 }
 
 function cheaperDowntime(market: Market, chosen: Candidate, terms: Terms): Flip | null {
   const crossings = crossingsOf(market, chosen, terms).filter(
     ({ at, steeper }) => steeper && at > 0 && at < terms.downtimeCost,
   );
-  return confirmed(
-    market,
-    chosen,
-    terms,
-    crossings.sort((a, b) => b.at - a.at),
-    "below",
-  );
+  crossings.sort((a, b) => b.at - a.at);
+  return confirmed(market, chosen, terms, crossings, "below");
 }
 
 interface Crossing {
@@ -59,11 +49,7 @@ function crossingsOf(market: Market, chosen: Candidate, terms: Terms): Crossing[
   const free = { ...terms, downtimeCost: 0 };
   const line = (candidate: Candidate) => {
     const measured = market.gauge.measure(candidate);
-    return {
-      fixed: priced(market, candidate, free).total.low,
-      down: secondsPaid(measured),
-      ...measured.paid,
-    };
+    return { fixed: priced(market, candidate, free).total.low, down: secondsPaid(measured), ...measured.paid };
   };
   const own = line(chosen);
   return withEveryVariant(market).candidates.flatMap((other) => {

@@ -1,4 +1,5 @@
 import { roundedUp } from "../../input/units/rounded.js";
+import { minBy } from "../../kernel/collections.js";
 import { type AskedTime, askedOf, type OneTime, timesIn, withTime } from "../../objectives/byClass.js";
 import type { Reach } from "../../objectives/objective.js";
 import { type ObjectiveName, objectiveNamed } from "../../objectives/registry.js";
@@ -84,7 +85,7 @@ function textOf(
 /** What most of the downtime begins with even where there is the least of it, if that is nothing that fails with a node. */
 function floorText({ candidates, gauge }: Market): string {
   const down = (candidate: Candidate) => secondsDown(gauge.measure(candidate));
-  const steadiest = candidates.reduce((best, one) => (down(one) < down(best) ? one : best));
+  const steadiest = minBy(candidates, down);
   const modes = steadiest.scenario.spec.classes.flatMap((kind) => kind.modes.map(({ name }) => name));
   const begun = Object.entries(gauge.measure(steadiest).origins);
   const origins = begun.map(([name, { mean }]) => ({ name, down: mean ?? 0 }));
@@ -110,16 +111,11 @@ function excludedBy(
   ways: readonly Relaxation[],
 ): Obstacle["excludes"][number] {
   const alone = only(terms, objective);
+  const isWayOut = (candidate: Candidate) =>
+    ways.some(({ to }) => listVariants(findCluster(candidate)).some(({ id }) => id === to));
   const out = candidates
     .map((candidate) => choosePractices(gauge, candidate, alone))
-    .map((candidate) =>
-      judge(
-        gauge,
-        candidate,
-        alone,
-        ways.some(({ to }) => listVariants(findCluster(candidate)).some(({ id }) => id === to)) ? "thorough" : "short",
-      ),
-    )
+    .map((candidate) => judge(gauge, candidate, alone, isWayOut(candidate) ? "thorough" : "short"))
     .filter(({ feasible }) => !feasible);
   const unclear = out.filter((judgement) => judgement.unclear).length;
   return { objective, candidates: out.length - unclear, unclear };

@@ -1,3 +1,4 @@
+import { listSubsets } from "../../kernel/collections.js";
 import { getOrCompute, remembered } from "../../kernel/remembered.js";
 import { type Candidate, withWay } from "../candidates/candidates.js";
 import { totalCost } from "../candidates/moreSizes.js";
@@ -145,6 +146,5 @@ export const withAllSettings = (asked: Asked, plain: Candidate, terms: Terms): C
 /** A purchase with all that could be set on it, in every combination. */
 export function withAnySettings(asked: Asked, plain: Candidate, terms: Terms): Candidate[] {
   const open = SETTINGS.filter((setting) => settled(asked, plain, terms, [setting]));
-  const chosen = Array.from({ length: 1 << open.length }, (_, i) => open.filter((_, bit) => i & (1 << bit)));
-  return chosen.flatMap((settings) => settled(asked, plain, terms, settings) ?? []);
+  return listSubsets(open).flatMap((settings) => settled(asked, plain, terms, settings) ?? []);
 }

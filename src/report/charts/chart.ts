@@ -149,3 +149,21 @@ export function drawing(width: number, height: number, parts: readonly Parts[]) 
   };
   return { width, height, layer: parts.map(layerOf).filter(({ data }) => data.values.length > 0) };
 }
+
+/** The vertical axis of a chart with one row for each value, and the plot width that the row names and labels leave. */
+export function layOutRows(values: readonly { readonly row: string; readonly text: string }[]) {
+  const names = values.map(({ row }) => row);
+  return { y: rows(names), width: WIDTH - roomFor(names) - roomFor(values.map(({ text }) => text)) - 50 };
+}
+
+/** A layer that prints the `text` of each value. */
+export const drawLabels = (values: readonly object[], mark: object, x: object, y: object) =>
+  layer(values, { type: "text", ...mark }, { x, y, text: { field: "text" } });
+
+/** Encodes a categorical field as colour, shape or dash pattern. */
+export const encodeCategory = (field: string, domain: readonly string[], range: readonly unknown[]) => ({
+  field,
+  type: "nominal",
+  title: null,
+  scale: { domain, range },
+});

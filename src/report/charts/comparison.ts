@@ -6,8 +6,10 @@ import { causeShares } from "../run/causes.js";
 import { meanCost } from "../run/costText.js";
 import {
   type Chart,
+  encodeCategory,
   intervals,
   layer,
+  layOutRows,
   type Piece,
   pieces,
   roomFor,
@@ -87,7 +89,7 @@ function shares(parts: readonly Piece[], names: string[]) {
   const y = { ...rows(names), axis: null };
   const axis = { format: ".0%", values: [0, 0.5, 1], grid: false };
   const x = { type: "quantitative", title: "share of it, by phase", scale: { domain: [0, 1] }, axis };
-  const colour = { field: "name", type: "nominal", title: null, scale: { domain, range } };
+  const colour = encodeCategory("name", domain, range);
   return { width: SHARES, height: ROW, layer: pieces(parts, y, x, SHARES, colour) };
 }
 
@@ -112,14 +114,14 @@ function listCostRows({ results, purchases }: Compared): CostRow[] {
 /** Draws the annual cost of each design for the same work: infrastructure, and outages if downtime has a price. */
 export function costChart(comparison: Compared): Chart {
   const costs = listCostRows(comparison);
-  const names = costs.map(({ row }) => row);
+
   const { currency } = costs[0]!.cost;
   const services = comparison.unit?.services ?? 1;
   const told = costs.map(({ row, cost }) => ({ row, text: sum(meanCost(cost), currency) }));
-  const width = WIDTH - roomFor(names) - roomFor(told.map(({ text }) => text)) - 50;
+  const { y, width } = layOutRows(told);
   const totals = costs.flatMap(({ row, cost: { total } }) => (total ? [{ row, ...total }] : []));
   const most = Math.max(...costs.map(({ cost }) => cost.infrastructure), ...totals.map(({ high }) => finite(high)));
-  const y = rows(names);
+
   const x = {
     type: "quantitative",
     title: `${currency} per year`,
@@ -128,7 +130,7 @@ export function costChart(comparison: Compared): Chart {
   };
   const priced = costs.every(({ cost }) => cost.total !== null);
   const domain = priced ? KINDS : KINDS.slice(0, 1);
-  const colour = { field: "name", type: "nominal", title: null, scale: { domain, range: COLOURS.slice(0, 2) } };
+  const colour = encodeCategory("name", domain, COLOURS.slice(0, 2));
   return {
     title: titled(
       `Cost per year${services > 1 ? ` for ${services} services` : ""}`,

@@ -1,7 +1,7 @@
 import { counted } from "../../input/format/said.js";
 import type { Fit } from "../../results/fit.js";
 import { percent, periodText } from "../history.js";
-import { type Chart, layer, roomFor, rows, titled, WIDTH, words } from "./chart.js";
+import { type Chart, layer, layOutRows, titled, words } from "./chart.js";
 import { BLUE } from "./style/theme.js";
 
 const MOST = 36;
@@ -13,11 +13,9 @@ export function monthsChart(fit: Fit): Chart {
     down: 1 - mean!,
     text: outages === 0 ? "no outage" : `${percent(mean!)} % up, ${counted(outages, "outage")}`,
   }));
-  const names = values.map(({ row }) => row);
-  const width = WIDTH - roomFor(names) - roomFor(values.map(({ text }) => text)) - 50;
+  const { y, width } = layOutRows(values);
   const overall = 1 - fit.availability.mean!;
   const domain = [0, Math.max(overall, ...values.map(({ down }) => down)) || 0.001];
-  const y = rows(names);
   const axis = { format: "~%", tickCount: 5 };
   const x = { field: "down", type: "quantitative", title: "share of the time down", scale: { domain }, axis };
   return {

@@ -4,7 +4,7 @@ import { log } from "../../kernel/math/maths.js";
 import type { Filled } from "../../kernel/statistics/schemas.js";
 import type { capacitySchema } from "../../results/capacity.js";
 import type { planSchema } from "../../results/plan.js";
-import { type Chart, drawing, layer, SMALL, titled, WIDTH } from "./chart.js";
+import { type Chart, drawing, drawLabels, encodeCategory, layer, SMALL, titled, WIDTH } from "./chart.js";
 import { along, placed } from "./style/placed.js";
 import { shortened } from "./style/textWidth.js";
 import { COLOURS } from "./style/theme.js";
@@ -49,7 +49,7 @@ export function frontChart({ scenario, currency, candidates, pareto, recommendat
   };
   const y = { type: "quantitative", title: "downtime per year and service", ...time };
   const at = { x: { ...x, field: "infrastructure" }, y: { ...y, field: "downtime" } };
-  const kind = { field: "kind", type: "nominal", title: null };
+
   const told = chosen === undefined ? "nothing considered will do" : `recommended: ${chosen}`;
   const plot = {
     width: PLOT,
@@ -61,16 +61,12 @@ export function frontChart({ scenario, currency, candidates, pareto, recommendat
         { type: "point", filled: true, opacity: 1, size: 110 },
         {
           ...at,
-          color: { ...kind, scale: { domain: KINDS, range: [COLOURS[1], COLOURS[0], COLOURS[8]] } },
-          shape: { ...kind, scale: { domain: KINDS, range: ["diamond", "circle", "cross"] } },
+          color: encodeCategory("kind", KINDS, [COLOURS[1], COLOURS[0], COLOURS[8]]),
+          shape: encodeCategory("kind", KINDS, ["diamond", "circle", "cross"]),
         },
       ),
       ...placed(keyed, [...values, ...along(front)], PLOT, HEIGHT).map(({ x: left, y: top, text, isChosen }) =>
-        layer(
-          [{ text }],
-          { type: "text", fontWeight: isChosen ? "bold" : "normal" },
-          { x: { value: left }, y: { value: top }, text: { field: "text" } },
-        ),
+        drawLabels([{ text }], { fontWeight: isChosen ? "bold" : "normal" }, { value: left }, { value: top }),
       ),
     ],
   };
@@ -138,9 +134,9 @@ export function growthChart({ scenario, horizon, steps }: Growth): Chart {
     encoding: {
       x: { field: "year", type: "quantitative", title: "years from now", scale: { nice: false } },
       y: { field: "count", type: "quantitative", title: "nodes", axis: { grid: true, tickMinStep: 1, format: "d" } },
-      color: { field: "kind", type: "nominal", title: null, scale: { domain, range } },
+      color: encodeCategory("kind", domain, range),
       // Lines may lie on one another: both are seen, without colour too.
-      strokeDash: { field: "kind", type: "nominal", title: null, scale: { domain, range: dashes } },
+      strokeDash: encodeCategory("kind", domain, dashes),
     },
   };
 }

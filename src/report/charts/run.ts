@@ -21,7 +21,19 @@ import {
   nameSubject,
 } from "../forecast/words.js";
 import { causeShares, wholePercent } from "../run/causes.js";
-import { type Chart, intervals, layer, roomFor, rows, SMALL, titled, WIDTH, words } from "./chart.js";
+import {
+  type Chart,
+  drawLabels,
+  intervals,
+  layer,
+  layOutRows,
+  roomFor,
+  rows,
+  SMALL,
+  titled,
+  WIDTH,
+  words,
+} from "./chart.js";
 import { shortened } from "./style/textWidth.js";
 import { BLUE, COLOURS } from "./style/theme.js";
 import { timeAxis, timeUnitFor } from "./style/time.js";
@@ -125,15 +137,13 @@ type Times = Pick<Result, "outageDuration" | "rto"> & Partial<Pick<Result, "time
 export function outagesChart({ timeToDetect = null, timeToRecover = null, outageDuration, rto }: Times): Chart {
   const told = { "to detect": timeToDetect, "to recover": timeToRecover, "the outage": outageDuration };
   const values = Object.entries(told).flatMap(([row, times]) => (times ? [rowOf(row, times)] : []));
-  const names = values.map(({ row }) => row);
-  const width = WIDTH - roomFor(names) - roomFor(values.map(({ text }) => text)) - 50;
+  const { y, width } = layOutRows(values);
   const objective = rto?.objective ?? null;
   const { domain, ...time } = timeAxis([
     ...values.flatMap(({ p5, max }) => [p5, max]),
     ...(objective ? [objective] : []),
   ]);
   const drawn = values.map((value) => ({ ...value, p5: Math.max(domain[0], value.p5) }));
-  const y = rows(names);
   const x = { type: "quantitative", title: null, ...time };
   const bar = (from: string, to: string, size: number) =>
     layer(drawn, { type: "bar", color: BLUE, size }, { y, x: { ...x, field: from }, x2: { field: to } });
@@ -168,11 +178,7 @@ function objectiveAt(seconds: number, x: object, unit = 1) {
   const at = { ...x, field: "at" };
   return [
     layer(values, { type: "rule", style: "alarm", strokeWidth: 2, strokeDash: [5, 3] }, { x: at }),
-    layer(
-      values,
-      { type: "text", style: "alarm", baseline: "bottom", dy: -3 },
-      { x: at, y: { value: 0 }, text: { field: "text" } },
-    ),
+    drawLabels(values, { style: "alarm", baseline: "bottom", dy: -3 }, at, { value: 0 }),
   ];
 }
 
@@ -183,10 +189,8 @@ export function yearsChart({ without, within }: YearlyDowntime): Chart {
     barOf("any at all", complement(without)),
     ...limits.map(({ seconds, probability }) => barOf(`more than ${formatDuration(seconds)}`, complement(probability))),
   ];
-  const names = values.map(({ row }) => row);
-  const width = WIDTH - roomFor(names) - roomFor(values.map(({ text }) => text)) - 50;
+  const { y, width } = layOutRows(values);
   const most = Math.min(1, Math.max(0.01, ...values.map(({ high }) => high)));
-  const y = rows(names);
   const x = { type: "quantitative", title: "share of years", scale: { domain: [0, most] }, axis: { format: "~%" } };
   const bars = values.filter(({ mean }) => mean !== null);
   return {
@@ -229,10 +233,8 @@ export function leversChart({ sensitivity }: Insight): Chart {
       elasticity,
       text: `${elasticity > 0 ? "+" : "−"}${Math.abs(elasticity).toFixed(2)} %`,
     }));
-  const names = values.map(({ row }) => row);
-  const width = WIDTH - roomFor(names) - roomFor(values.map(({ text }) => text)) - 50;
+  const { y, width } = layOutRows(values);
   const most = Math.max(...values.map(({ elasticity }) => Math.abs(elasticity)));
-  const y = rows(names);
   const x = {
     field: "elasticity",
     type: "quantitative",

@@ -8,6 +8,7 @@ import { groundsText, playedAgain, playedBy } from "../format/groundsText.js";
 import { columns, inSections, type Paint, wrapped } from "../format/layout.js";
 import { cut, inBrief } from "../format/tenSeconds.js";
 import { quantileRows } from "../run/durationsText.js";
+import { warningsText } from "../run/verdictText.js";
 import { standingLines, storyLines } from "./storyText.js";
 import { briefThresholds, thresholdsText } from "./thresholdsText.js";
 
@@ -43,8 +44,7 @@ export const briefExperiment = inBrief<ExperimentResult>((result, paint, width) 
 /** The same whole: thresholds, the first playing told, faults, requests, distributions, grounds. */
 export const experimentText = inSections<ExperimentResult>(
   (result, paint, width) => [...wrapped(result.scenario, width), paint.bold(playedText(result)), ...faultTexts(result)],
-  ({ warnings = [] }, paint, width) =>
-    warnings.flatMap(({ code, text }) => wrapped(`warning: ${text} [${code}]`, width, 2).map(paint.yellow)),
+  ({ warnings = [] }, paint, width) => warningsText({ warnings }, paint, width),
   ({ thresholds, steadyState }, paint) => [
     ...(steadyState.length > 0 ? thresholdsText("Steady state, before the first fault", steadyState, paint) : []),
     ...thresholdsText("Thresholds", thresholds, paint),

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { attempt } from "../../kernel/attempt.js";
 import { type DrillResult, drillSchema, type ExperimentResult, type ThresholdResult } from "../../results/drill.js";
 import { FORMATS, formatInForce, upgraded } from "../../results/formats.js";
 import { published } from "../../results/json.js";
@@ -95,7 +96,7 @@ export function readHistory(text: string): History {
   let wrong: History["wrong"];
   for (const [i, line] of text.split("\n").entries()) {
     if (line.trim() === "") continue;
-    const known = upgraded(anyObject.safeParse(parsed(line)).data ?? {}, FORMATS.history);
+    const known = upgraded(anyObject.safeParse(attempt(() => JSON.parse(line))).data ?? {}, FORMATS.history);
     const read = "newer" in known ? undefined : historyLine.safeParse(known.document).data;
     if (read) lines.push(read);
     else wrong ??= { line: i + 1, ...("newer" in known && { newer: known.newer }) };
@@ -104,14 +105,6 @@ export function readHistory(text: string): History {
 }
 
 const anyObject = z.record(z.string(), z.unknown());
-
-function parsed(line: string): unknown {
-  try {
-    return JSON.parse(line);
-  } catch {
-    return undefined;
-  }
-}
 
 /**
  * A drill as JUnit XML: a case for each threshold, under the name of what

@@ -100,13 +100,8 @@ function settings({ settingChanges }: DrillResult, paint: Paint, width: number):
 }
 
 function warnings({ warnings = [] }: DrillResult, paint: Paint, width: number): string[] {
-  return titled(
-    paint.bold("Note"),
-    listed(
-      warnings.map(({ text }) => text),
-      width,
-    ).map(paint.yellow),
-  );
+  const texts = warnings.map(({ text }) => text);
+  return titled(paint.bold("Note"), listed(texts, width).map(paint.yellow));
 }
 
 function story(result: DrillResult, paint: Paint): string[] {

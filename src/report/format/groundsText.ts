@@ -1,4 +1,5 @@
 import { grouped } from "../../input/format/digits.js";
+import { yearsSeen } from "../../input/format/numbers.js";
 import { YEAR } from "../../input/units/time.js";
 import type { Assumption, Result } from "../../results/result.js";
 import { listed, type Paint, titled, wrapped } from "./layout.js";
@@ -42,9 +43,7 @@ function origin(result: Result): string {
 }
 
 function sampling({ method, seed, replications, simulatedYears, cut, effectiveSampleSize }: Result): string {
-  const years = grouped(
-    simulatedYears < 10 ? String(Number(simulatedYears.toPrecision(3))) : simulatedYears.toFixed(0),
-  );
+  const years = yearsSeen(simulatedYears);
   const seen = `${grouped(String(replications))} replications, ${years} simulated years${cut ? ", short of the precision asked" : ""}`;
   const how =
     method === "accelerated" ? "accelerated simulation (rare failures drawn more often, and weighted)" : "simulation";

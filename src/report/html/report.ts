@@ -64,19 +64,12 @@ export const warningTexts = (warnings: Result["warnings"]): string[] => warnings
 export const grounds = (
   rows: readonly (Grounds & { readonly forecast?: Result["forecast"] })[],
   ...trust: Part[]
-): Report["sections"] => ({
-  trust: [
-    ...trust,
-    ...list(
-      "Left out:",
-      ofAny(rows, ({ notModelled = [] }) => notModelled),
-    ),
-    ...list(
-      "Notes:",
-      ofAny(rows, ({ notes }) => notes),
-    ),
-  ],
-  assumptions: assumptionParts(
-    rows.flatMap(({ assumptions, forecast }) => [...assumptions, ...(forecast?.assumptions ?? [])]),
-  ),
-});
+): Report["sections"] => {
+  const leftOut = ofAny(rows, ({ notModelled = [] }) => notModelled);
+  const notes = ofAny(rows, (row) => row.notes);
+  const assumptions = rows.flatMap((row) => [...row.assumptions, ...(row.forecast?.assumptions ?? [])]);
+  return {
+    trust: [...trust, ...list("Left out:", leftOut), ...list("Notes:", notes)],
+    assumptions: assumptionParts(assumptions),
+  };
+};

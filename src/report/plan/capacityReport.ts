@@ -30,9 +30,7 @@ export function capacityReport(result: CapacityResult): Report {
         ...table(stepRows(steps), true),
         ...list("When a zone is lost:", zoneLoss ? zoneTexts(zoneLoss, result) : []),
       ],
-      state: [],
-      automation: [],
-      testing: [],
+
       trust: [
         "The availability is simulated or solved for the sizes at which a further spare becomes necessary; 'k of n up' is the closed form for nodes that fail independently, with nothing lost to detection and takeover.",
         ...(zoneLoss && zoneLoss.launches > 0

@@ -2,14 +2,13 @@ import { duration, money, sum } from "../../input/format/numbers.js";
 import { nameOf } from "../../planner/candidates/names.js";
 import { fieldsOf } from "../../planner/document.js";
 import type { Judged, PlanResult } from "../../results/plan.js";
-import { columns, listed, paintOf, type Style, wrapped } from "../format/layout.js";
+import { columns, listed, paintOf, type Style, titled, wrapped } from "../format/layout.js";
 
 /** What is different between a plan and an earlier one: the advice first, then what was asked, the figures, and what will do now. */
 export function changesText(was: PlanResult, is: PlanResult, style: Style): string {
   const paint = paintOf(style);
   const { width } = style;
-  const section = (title: string, lines: readonly string[]) =>
-    lines.length === 0 ? [] : [paint.bold(title), ...lines];
+  const section = (title: string, lines: readonly string[]) => titled(paint.bold(title), lines);
   const asked = questionChanges(was, is);
   return [
     ...wrapped(adviceChange(was, is), width, 2).map((line) => paint.bold(line)),

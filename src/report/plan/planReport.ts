@@ -4,13 +4,13 @@ import { assumptionParts, list, type Report, table, warningTexts } from "../html
 import { objectiveTable, singleFaults } from "../html/resultReport.js";
 import { formatCauses, listMeasureRows } from "./environmentText.js";
 import { optionRows, optionTexts } from "./optionsText.js";
-import { advice, BAD_YEAR_NOTE, badYears, table as candidateRows, obstacles } from "./planText.js";
+import { advice, BAD_YEAR_NOTE, badYears, table as candidateRows, formatUnfit, obstacles } from "./planText.js";
 import { growingRows } from "./purchasesText.js";
 import { formatSafeguards, listWaysOut } from "./safeguardsText.js";
 
 /** The report of `plan`. */
 export function planReport(plan: PlanResult): Report {
-  const { recommendation, obstacle, candidates, currency, unfit, notes, assumed, assumptions } = plan;
+  const { recommendation, obstacle, candidates, currency, notes, assumed, assumptions } = plan;
   const { environment, measures, notCovered = [] } = plan;
   const growing = recommendation?.growing;
   const chosen = candidates.find(({ id }) => id === recommendation?.candidate.id);
@@ -68,10 +68,7 @@ export function planReport(plan: PlanResult): Report {
           badYear.map(([, ...cells]) => cells),
           true,
         ),
-        ...list(
-          "Not considered:",
-          unfit.map(({ architecture, why }) => `${architecture}: ${why}`),
-        ),
+        ...list("Not considered:", formatUnfit(plan)),
       ],
       state: chosen?.dataLossCost ? [`Data lost costs ${sum(chosen.dataLossCost, currency)} a year.`] : [],
       automation: chosen?.kept ? [`Years in which recovery is as quick as asked: ${chance(chosen.kept)}.`] : [],

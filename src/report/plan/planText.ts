@@ -8,6 +8,7 @@ import { excluding, label } from "../../planner/sensitivity/relax.js";
 import type { Judged, PlanResult } from "../../results/plan.js";
 import type { Estimate } from "../../results/result.js";
 import { columns, listed, type Paint, paintOf, type Style, wrapped } from "../format/layout.js";
+import { type Column, sideBySide } from "../format/sideBySide.js";
 import { budgeted, cut, fitted, linesAt, moreLine, shortened } from "../format/tenSeconds.js";
 import { insightText } from "../run/insightText.js";
 import { warningsText } from "../run/verdictText.js";
@@ -152,13 +153,7 @@ export function planText(plan: PlanResult, style: Style): string {
     ...leversText(plan, paint, width),
     ...section("A bad year", badYearText(plan, width)),
     ...section("Considered, per service", columns(table(plan))),
-    ...section(
-      "Not considered",
-      listed(
-        plan.unfit.map(({ architecture, why }) => `${architecture}: ${why}`),
-        width,
-      ),
-    ),
+    ...section("Not considered", listed(formatUnfit(plan), width)),
     ...section("Notes", listed([...plan.notes, ...[plan.assumed ?? []].flat()], width)),
     "",
   ].join("\n");
@@ -186,21 +181,16 @@ export const BAD_YEAR_NOTE =
 
 /** What one year in twenty is like with what does what is asked; no rows where none does. */
 export function badYears({ candidates, recommendation, currency }: PlanResult): string[][] {
-  const rows = candidates.flatMap(({ id, badYear }) =>
-    badYear
-      ? [
-          [
-            id === recommendation?.candidate.id ? "→" : "",
-            id,
-            yearly(badYear.downtime, duration),
-            badYear.outageCost ? yearly(badYear.outageCost, (one) => money(one, currency)) : "",
-            `${badYear.simulatedYears}`,
-          ],
-        ]
-      : [],
+  const years = candidates.flatMap(({ id, badYear }) => (badYear ? [{ id, ...badYear }] : []));
+  if (years.length === 0) return [];
+  return sideBySide(
+    years,
+    ["", ({ id }) => (id === recommendation?.candidate.id ? "→" : "")],
+    ["candidate", ({ id }) => id],
+    ["down", ({ downtime }) => yearly(downtime, duration)],
+    ["outages cost", ({ outageCost }) => (outageCost ? yearly(outageCost, (one) => money(one, currency)) : "")],
+    ["years simulated", ({ simulatedYears }) => `${simulatedYears}`],
   );
-  if (rows.length === 0) return [];
-  return [["", "candidate", "down", "outages cost", "years simulated"], ...rows];
 }
 
 /** A quantile of nothing is no error: so many years have none. */
@@ -255,37 +245,24 @@ export function table({ candidates, recommendation, currency }: PlanResult, with
   const isPriced = candidates.some(({ outageCost, credits }) => outageCost || credits);
   const isBusy = candidates.some(({ underLoad }) => underLoad);
   const hasPractices = candidates.some(({ practices }) => practices?.length);
-  const rows = candidates.map((one) => [
-    one.id === recommendation?.candidate.id ? "→" : "",
-    one.id.slice(0, one.id.length - tagPractices(one.practices ?? []).length),
-    ...(hasPractices ? [`${one.practices?.length ?? 0}`] : []),
-    sum(one.infrastructure, currency),
-    ...(isPriced
-      ? [withIntervals || !one.total.mean ? money(one.total, currency) : sum(one.total.mean, currency)]
-      : []),
-    withIntervals || !one.downtimePerYear.mean
-      ? duration(one.downtimePerYear)
-      : formatDuration(one.downtimePerYear.mean),
-    ...(isBusy ? loadCells(one.underLoad) : []),
-    verdict(one, recommendation?.candidate.id === one.id),
-  ]);
-  return [
+  const isChosen = ({ id }: Judged) => id === recommendation?.candidate.id;
+  const formatTotal = ({ total }: Judged) =>
+    withIntervals || !total.mean ? money(total, currency) : sum(total.mean, currency);
+  const loadColumns = LOAD_COLUMNS.map((head, i): Column<Judged> => [head, (one) => loadCells(one.underLoad)[i]!]);
+  const shown: (Column<Judged> | false)[] = [
+    ["", (one) => (isChosen(one) ? "→" : "")],
+    ["candidate", ({ id, practices = [] }) => id.slice(0, id.length - tagPractices(practices).length)],
+    hasPractices && ["practices", ({ practices = [] }) => `${practices.length}`],
+    ["infrastructure", ({ infrastructure }) => sum(infrastructure, currency)],
+    isPriced && ["with outages", formatTotal],
     [
-      "",
-      "candidate",
-      ...(hasPractices ? ["practices"] : []),
-      "infrastructure",
-      ...(isPriced ? ["with outages"] : []),
       "down a year",
-      ...(isBusy ? LOAD_COLUMNS : []),
-      "",
+      ({ downtimePerYear: down }) => (withIntervals || !down.mean ? duration(down) : formatDuration(down.mean)),
     ],
-    ...rows,
+    ...(isBusy ? loadColumns : []),
+    ["", (one) => (isChosen(one) ? "the advice" : one.why.join("; "))],
   ];
-}
-
-function verdict({ why }: Judged, isChosen: boolean): string {
-  return isChosen ? "the advice" : why.join("; ");
+  return sideBySide(candidates, ...shown.filter((column) => column !== false));
 }
 
 /** A candidate that would be the advice if a longer look showed that it does what is asked. */
@@ -298,3 +275,7 @@ function tooClose({ candidates, asked }: PlanResult, width: number): string[] {
   const isThorough = (asked.needs as { thorough?: boolean } | undefined)?.thorough;
   return [`Too close to tell${isThorough ? "" : " (--thorough looks longer)"}: ${first.id}`];
 }
+
+/** Lists the architectures that were not considered, each with the reason. */
+export const formatUnfit = ({ unfit }: PlanResult): string[] =>
+  unfit.map(({ architecture, why }) => `${architecture}: ${why}`);

@@ -84,17 +84,9 @@ export const reviewText = inSections<Review>(
   (review, paint) => [paint.bold(understoodLine(review)), tally(review)],
   ({ findings }, paint, width) => findings.flatMap((finding) => findingLines(finding, paint, width)),
   (review) => columns(figureRows(review)),
-  (review, _, width) => [
-    ...titled(
-      "Assumed",
-      listed([...assumedIn(review), "failure rates and repair are presets: hasim run --details"], width),
-    ),
-    ...titled(
-      "Left out",
-      listed(
-        review.leftOut.map((one) => `${placeText(one)}: ${one.text}`),
-        width,
-      ),
-    ),
-  ],
+  (review, _, width) => {
+    const assumed = [...assumedIn(review), "failure rates and repair are presets: hasim run --details"];
+    const leftOut = review.leftOut.map((one) => `${placeText(one)}: ${one.text}`);
+    return [...titled("Assumed", listed(assumed, width)), ...titled("Left out", listed(leftOut, width))];
+  },
 );

@@ -25,15 +25,13 @@ interface Alert extends Pick<Problem, "file" | "line" | "column"> {
 /** Formats problems and findings as SARIF 2.1.0, with every property that GitHub code scanning requires. */
 export function sarif(problems: readonly Problem[], findings: readonly Reviewed[], context: SarifContext): string {
   const alerts: Alert[] = [
-    ...problems.map((problem) => {
-      return {
-        ...problem,
-        ruleId: "cannot-be-read",
-        level: "error",
-        text: formatProblem(problem),
-        subject: problem.path,
-      };
-    }),
+    ...problems.map((problem) => ({
+      ...problem,
+      ruleId: "cannot-be-read",
+      level: "error",
+      text: formatProblem(problem),
+      subject: problem.path,
+    })),
     ...findings.map(({ code, severity, service, file, line, text, change, effect }) => {
       const message = said(text, `change: ${change}`, effect && effectText(effect)).join("\n");
       return { file, line, ruleId: code, level: severity, text: message, subject: service };

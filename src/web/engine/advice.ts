@@ -1,7 +1,7 @@
 import { loadCatalogue } from "../../api/catalogue.js";
 import { complaintOf, fieldOf, scenarioText } from "../../api/init/answers.js";
 import { STEPS, type Step } from "../../api/init/steps.js";
-import { InputProblems } from "../../api/inputProblems.js";
+import { requireValid } from "../../api/inputProblems.js";
 import { printableAnswer } from "../../input/diagnostics/printable.js";
 import type { Field } from "../../input/yaml/commentedYaml.js";
 import { plan } from "../../planner/plan.js";
@@ -46,8 +46,9 @@ export interface Advice {
 
 /** @throws InputProblems */
 export function adviceFor(needs: string): Advice {
-  const planned = plan({ text: needs, fileName: "needs.yaml", catalogue: loadCatalogue(), overrides: {} });
-  if ("problems" in planned) throw new InputProblems(planned.problems);
+  const planned = requireValid(
+    plan({ text: needs, fileName: "needs.yaml", catalogue: loadCatalogue(), overrides: {} }),
+  );
   const { recommendation, obstacle } = planned;
   const lists = Object.entries({
     Why: recommendation?.reasons ?? [],

@@ -74,7 +74,7 @@ const range = (first: number, end: number): number[] => Array.from({ length: end
 
 /** The nodes of a lane, "node-2 to node-5", by number from 0. */
 function nodesOf(lane: string): number[] {
-  const [first, last = first] = lane.split(" to ").flatMap((word) => nodesNamed(word, {}));
+  const [first, last = first] = listNodes(lane.split(" to "));
   return first === undefined ? [] : range(first, last + 1);
 }
 
@@ -93,13 +93,9 @@ function placesOf(
   const before = (rack: number) => racks.slice(0, rack).reduce((sum, { nodes }) => sum + nodes, 0);
   return [
     ...sites.map(({ name, first, end }) => place(name, range(first, end), cluster.sites !== undefined)),
-    ...zones.map(([name, words]) =>
-      place(
-        name,
-        words.flatMap((word) => nodesNamed(word, {})),
-        true,
-      ),
-    ),
+    ...zones.map(([name, words]) => place(name, listNodes(words), true)),
     ...racks.map(({ name }, i) => place(name, range(before(i), before(i + 1)), false)),
   ].filter(({ name }, i, all) => all.findIndex((other) => other.name === name) === i);
 }
+
+const listNodes = (names: readonly string[]): number[] => names.flatMap((name) => nodesNamed(name, {}));

@@ -2,6 +2,7 @@ import { InputProblems, problemsIn } from "../../api/inputProblems.js";
 import { ARCHITECTURES, architectureNamed } from "../../architectures/registry.js";
 import { sitesWithNodes } from "../../cluster/site/sitesSpec.js";
 import { spansSites } from "../../cluster/traits.js";
+import { splitEvenly } from "../../kernel/collections.js";
 import { PLATFORMS, type Platform, platformNamed } from "../../platforms/registry.js";
 import { valueAt } from "../../scenario/document.js";
 import { ENVIRONMENTS } from "../../scenario/environment/environmentSchema.js";
@@ -62,18 +63,14 @@ export function controlsOf(scenario: Scenario, cluster: Draft, whole: Draft): Co
   const running = (Object.keys(PLATFORMS) as Platform[]).filter((name) =>
     platformNamed(name).runs.some((trait) => design[trait]),
   );
+  const architectures = ARCHITECTURES.map(({ name }) => name);
   const sites = sitesWithNodes(spec.sites ?? []).length;
   const beat = experiment!.heartbeats?.every ?? 1;
   const usual = design.majorityDecides ? "majority" : NONE;
   const quorum = cluster.quorum?.witness ? WITNESS : (spec.quorum?.policy ?? usual);
   const settings = platform ? Object.keys(platformNamed(platform.name).settings.shape) : [];
   return [
-    choice(
-      "architecture",
-      "Architecture",
-      architecture,
-      ARCHITECTURES.map(({ name }) => name),
-    ),
+    choice("architecture", "Architecture", architecture, architectures),
     choice("platform", "Platform", platform?.name ?? NONE, [NONE, ...running.sort()]),
     {
       ...slider("nodes", "Nodes", spec.nodes, Math.max(12, 2 * design.defaultNodes)),
@@ -111,14 +108,11 @@ export function controlsOf(scenario: Scenario, cluster: Draft, whole: Draft): Co
 
 const inOneLine = (value: unknown = ""): string => (typeof value === "object" ? JSON.stringify(value) : String(value));
 
-const shareOf = (nodes: number, places: number, i: number): number =>
-  Math.floor(nodes / places) + (i < nodes % places ? 1 : 0);
-
 /** Deals nodes out evenly to the places that have some. */
 function spread(nodes: number, places: Draft[] = []): void {
   const innermost = (all: Draft[]): Draft[] => all.flatMap((one) => (one.inside ? innermost(one.inside) : [one]));
   const used = innermost(places).filter((one) => one.nodes > 0);
-  for (const [i, place] of used.entries()) place.nodes = shareOf(nodes, used.length, i);
+  for (const [i, place] of used.entries()) place.nodes = splitEvenly(nodes, used.length, i);
 }
 
 function setNodes(cluster: Draft, nodes: number): void {

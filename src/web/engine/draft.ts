@@ -1,6 +1,6 @@
 import { loadCatalogue } from "../../api/catalogue.js";
+import { requireValid } from "../../api/inputProblems.js";
 import { questionIn, stackIn, type Understood } from "../../api/question.js";
-import { understood } from "../../api/varied.js";
 import { readDocument } from "../../scenario/document.js";
 import { readScenario } from "../../scenario/readScenario.js";
 
@@ -16,7 +16,7 @@ export const draftOf = (text: string): Draft =>
 
 /** @throws InputProblems */
 export const read = (text: string, file = "scenario.yaml"): Understood =>
-  understood(readScenario(text, file, loadCatalogue()));
+  requireValid(readScenario(text, file, loadCatalogue()));
 
 /** @throws InputProblems unless `hasim run` answers it. */
 export function requireSound(asked: Understood): void {

@@ -6,7 +6,7 @@ import { capacityText } from "../../../report/plan/capacityText.js";
 import { jsonText } from "../../../results/json.js";
 import { readText } from "../../files.js";
 import { dateAfterOf, withFromFlag } from "../../flags/fromFlag.js";
-import { text, whole, yesNo } from "../../flags/given.js";
+import { type Flags, text, whole, yesNo } from "../../flags/given.js";
 import { needsOverridesOf, OF_DEMAND, withNeedsFlags } from "../../flags/needsFlags.js";
 import { withChartFlags } from "../../flags/outputFlags.js";
 import { overridesOf, withScenarioFlags } from "../../flags/scenarioFlags.js";
@@ -30,7 +30,7 @@ export const builder = (yargs: Argv): Argv =>
     );
 
 /** Says how many nodes there have to be, and from when on. */
-export async function handler(flags: Record<string, unknown>): Promise<number> {
+export async function handler(flags: Flags): Promise<number> {
   const pictures = await picturesAsked(flags);
   const file = flags.scenario as string | undefined;
   const question = {

@@ -14,7 +14,7 @@ import type { PlanResult } from "../../../results/plan.js";
 import type { Overrides } from "../../../scenario/overrides.js";
 import { readText } from "../../files.js";
 import { dateAfterOf, withFromFlag } from "../../flags/fromFlag.js";
-import { text, yesNo } from "../../flags/given.js";
+import { type Flags, text, yesNo } from "../../flags/given.js";
 import { needsOverridesOf, withNeedsFlags } from "../../flags/needsFlags.js";
 import { withChartFlags, withDetailsFlag } from "../../flags/outputFlags.js";
 import { overridesOf, withScenarioFlags } from "../../flags/scenarioFlags.js";
@@ -43,7 +43,7 @@ export const builder = (yargs: Argv): Argv =>
     .example("$0 plan --rto 60s --downtime-cost '$200/min'", "a minute, and downtime has a price");
 
 /** Plans, and says in the exit code whether anything considered will do. */
-export async function handler(flags: Record<string, unknown>): Promise<number> {
+export async function handler(flags: Flags): Promise<number> {
   const pictures = await picturesAsked(flags);
   const out = fileToWrite(flags, "out", [".yaml", ".yml"]);
   const save = fileToWrite(flags, "save", [".json"]);
@@ -69,7 +69,7 @@ export async function handler(flags: Record<string, unknown>): Promise<number> {
 }
 
 /** How the plan is told. @throws InputProblems where that is asked for in two ways. */
-function tellerFor(flags: Record<string, unknown>, before: PlanResult | undefined): (planned: PlanResult) => string {
+function tellerFor(flags: Flags, before: PlanResult | undefined): (planned: PlanResult) => string {
   const asked = ["json", "buy", "diff", "details"].filter((flag) => flags[flag]);
   if (asked.length > 1)
     throw inputProblem(`--${asked[1]}`, `says how to print the plan, as --${asked[0]} does`, "one of them");

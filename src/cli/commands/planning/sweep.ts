@@ -7,7 +7,7 @@ import { rowsOf, willDo } from "../../../results/rows.js";
 import { type Place, sweepSchema } from "../../../results/sweep.js";
 import { type Asked, placesOf, sweep } from "../../../study/compare/sweep.js";
 import { askOf, withAskFlags } from "../../flags/askFlags.js";
-import { text, yesNo } from "../../flags/given.js";
+import { type Flags, text, yesNo } from "../../flags/given.js";
 import { withChartFlags } from "../../flags/outputFlags.js";
 import { overridesBy, overridesOf, withScenarioFlags } from "../../flags/scenarioFlags.js";
 import { withShardFlags } from "../../flags/shardFlags.js";
@@ -42,7 +42,7 @@ export const builder = (yargs: Argv): Argv =>
     })
     .example("$0 sweep --arch active-active --vary nodes=3..6 --vary repair=4h,8h,24h --chart s.svg", "two at once");
 
-export const asked = (flags: Record<string, unknown>) =>
+export const asked = (flags: Flags) =>
   eachAwaited(
     () => {
       const vary = variedOf(flags.vary);
@@ -54,7 +54,7 @@ export const asked = (flags: Record<string, unknown>) =>
   );
 
 /** Answers every combination; 1 when objectives are stated and none meets them. */
-export async function handler(flags: Record<string, unknown>): Promise<number> {
+export async function handler(flags: Flags): Promise<number> {
   const [{ vary, questions }, ask, csv, pictures] = await asked(flags);
   const found = sweep(vary, questions, { ...ask, mttfEvents: MTTF_EVENTS });
   endProgress();
@@ -67,7 +67,7 @@ export async function handler(flags: Record<string, unknown>): Promise<number> {
 }
 
 /** The question of each place. @throws InputProblems with those of the first one when there is none that can be answered. */
-function questionsAt(places: readonly Place[], flags: Record<string, unknown>): Asked[] {
+function questionsAt(places: readonly Place[], flags: Flags): Asked[] {
   const overrides = overridesOf(flags);
   const questions = places.map((place) => {
     const own = Object.entries(place).map(([name, text]) => overridesBy(name, text));

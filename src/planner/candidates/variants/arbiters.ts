@@ -1,4 +1,5 @@
 import type { Traits } from "../../../cluster/traits.js";
+import { splitEvenly } from "../../../kernel/collections.js";
 import { requiresSafeguard } from "../../../scenario/prices/safeguardsSchema.js";
 import type { Document } from "../../document.js";
 import type { Asked } from "../../question.js";
@@ -46,9 +47,6 @@ export function arbiters(asked: Asked, design: Traits, nodes: number): readonly 
 /** The network with as many nodes as there are, as evenly over its racks as they go. */
 function spread(network: Document, nodes: number): Document {
   const racks = network.racks as readonly Rack[] | undefined;
-  const filled = racks?.map((rack, i) => ({
-    ...rack,
-    nodes: Math.floor((nodes + racks.length - 1 - i) / racks.length),
-  }));
+  const filled = racks?.map((rack, i) => ({ ...rack, nodes: splitEvenly(nodes, racks.length, i) }));
   return filled ? { ...network, racks: filled } : network;
 }

@@ -1,6 +1,7 @@
 import { domainNames, nodesIn, type WrittenDomain } from "../../../cluster/site/sitesSection.js";
 import type { DomainKind } from "../../../cluster/site/sitesSpec.js";
 import { servesEverywhere, type Traits } from "../../../cluster/traits.js";
+import { listSubsets, splitEvenly } from "../../../kernel/collections.js";
 import type { Objectives } from "../../../objectives/asked.js";
 import { timesIn } from "../../../objectives/byClass.js";
 import type { Scenario } from "../../../scenario/scenario.js";
@@ -140,7 +141,7 @@ function asAsked(placement: Placement, { objectives, state }: Scenario, mostZone
   const zoned = ({ nodes: held = 0, ...region }: WrittenDomain): WrittenDomain => ({
     ...region,
     inside: ORDINALS.slice(0, zones).map((which, i) =>
-      meant({ name: `${which} zone of ${region.name}`, kind: "zone", nodes: shareOf(held, zones, i) }),
+      meant({ name: `${which} zone of ${region.name}`, kind: "zone", nodes: splitEvenly(held, zones, i) }),
     ),
   });
   return {
@@ -149,9 +150,6 @@ function asAsked(placement: Placement, { objectives, state }: Scenario, mostZone
     changes: { sites: (hasZones ? sites.map(zoned) : sites).map(meant) },
   };
 }
-
-/** Of nodes that are spread evenly those at one place, from 0. */
-const shareOf = (nodes: number, places: number, at: number): number => Math.floor((nodes + places - 1 - at) / places);
 
 /** Are some of these facilities of their own? */
 const areApart = (chosen: readonly WrittenDomain[]): boolean =>
@@ -179,9 +177,7 @@ function mostReliable(places: readonly WrittenDomain[], { spec: { sites = [] } }
 
 /** Every choice of one to `most` places, the smaller ones first. */
 function subsets(places: readonly WrittenDomain[], most: number): WrittenDomain[][] {
-  const all = Array.from({ length: (1 << places.length) - 1 }, (_, i) =>
-    places.filter((_, bit) => (i + 1) & (1 << bit)),
-  );
+  const all = listSubsets(places).slice(1);
   return all.filter(({ length }) => length <= most).sort((a, b) => a.length - b.length);
 }
 
@@ -196,7 +192,7 @@ function placed(
 ): Placement {
   const held = (place: WrittenDomain): number => {
     const at = chosen.indexOf(place);
-    return at < 0 ? 0 : shareOf(nodes, chosen.length, at);
+    return at < 0 ? 0 : splitEvenly(nodes, chosen.length, at);
   };
   const sites = places.map((place) => ({ ...place, nodes: held(place) }));
   const kinds = new Set(chosen.map(({ kind = "site" }) => kind));

@@ -1,6 +1,6 @@
 import { formatDuration } from "../../../input/units/duration.js";
 import type { DrillResult } from "../../../results/drill.js";
-import { type Chart, layer, titled, WIDTH } from "../chart.js";
+import { type Chart, drawLabels, layer, titled, WIDTH } from "../chart.js";
 import { BLUE } from "../style/theme.js";
 
 const ROOM = WIDTH - 70;
@@ -51,11 +51,7 @@ function markedAt(mark: { readonly at: number; readonly text: string }, row: num
   const side = isRight ? { align: "right", dx: -4 } : { align: "left", dx: 4 };
   return [
     layer([mark], { type: "rule", style: "ink", strokeDash: [4, 3], strokeWidth: 1.5 }, { x: along }),
-    layer(
-      [mark],
-      { type: "text", baseline: "top", ...side },
-      { x: along, y: { value: 2 + 16 * row }, text: { field: "text" } },
-    ),
+    drawLabels([mark], { baseline: "top", ...side }, along, { value: 2 + 16 * row }),
   ];
 }
 

@@ -1,5 +1,5 @@
 import type { RequestsSpan } from "../../../results/drill.js";
-import { layer } from "../chart.js";
+import { encodeCategory, layer } from "../chart.js";
 import { COLOURS } from "../style/theme.js";
 import { ALARM, RIVALS, rivalry, timeOf, type Window } from "./window.js";
 
@@ -85,6 +85,8 @@ function joined(fates: readonly Fate[]): Fate[] {
   return all;
 }
 
+const SOLID = [1, 0];
+const DASHED = [4, 2];
 const SHARES = { format: "~%", values: [0, 0.5, 1] };
 
 /** What requests take, on average and for all but one in a hundred. */
@@ -112,19 +114,8 @@ export function latencyPanel(requests: readonly RequestsSpan[], window: Window) 
           x: { ...x, field: "from" },
           x2: { field: "to" },
           y: { ...took, axis: { grid: true, format: "~g", tickCount: 3 } },
-          color: { field: "what", type: "nominal", title: null, scale: { domain: kinds, range: COLOURS.slice(0, 2) } },
-          strokeDash: {
-            field: "what",
-            type: "nominal",
-            title: null,
-            scale: {
-              domain: kinds,
-              range: [
-                [1, 0],
-                [4, 2],
-              ],
-            },
-          },
+          color: encodeCategory("what", kinds, COLOURS.slice(0, 2)),
+          strokeDash: encodeCategory("what", kinds, [SOLID, DASHED]),
         },
       ),
       ...rivalry(window, x),

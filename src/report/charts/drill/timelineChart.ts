@@ -1,7 +1,7 @@
 import type { LaneState } from "../../../cluster/trace/lanes.js";
 import { formatDuration } from "../../../input/units/duration.js";
 import type { ExperimentResult, Lane } from "../../../results/drill.js";
-import { type Chart, type Piece, pieces, roomFor, rows, SMALL, titled, WIDTH } from "../chart.js";
+import { type Chart, encodeCategory, type Piece, pieces, roomFor, rows, SMALL, titled, WIDTH } from "../chart.js";
 import { shortened } from "../style/textWidth.js";
 import { COLOURS } from "../style/theme.js";
 import { timeUnitFor } from "../style/time.js";
@@ -120,7 +120,7 @@ function lanesPanel(lanes: readonly Row[], window: Window) {
   const happening = drawn.filter(({ name }) => name in LOUD);
   const states = Object.keys(LOUD).filter((state) => happening.some(({ name }) => name === state));
   const range = states.map((state) => LOUD[state as keyof typeof LOUD]);
-  const colour = { field: "name", type: "nominal", title: null, scale: { domain: states, range } };
+  const colour = encodeCategory("name", states, range);
   return {
     width,
     height: { step: 24 },

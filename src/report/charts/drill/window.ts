@@ -1,5 +1,5 @@
 import { formatDuration } from "../../../input/units/duration.js";
-import { LARGE, layer } from "../chart.js";
+import { drawLabels, LARGE, layer } from "../chart.js";
 import { textWidth } from "../style/textWidth.js";
 import { COLOURS } from "../style/theme.js";
 
@@ -49,10 +49,11 @@ export function rivalryTold(window: Window, x: object) {
   const half = (textWidth(text, LARGE, true) / 2 / width) * ((to - from) / unit.seconds);
   const at = Math.min(to / unit.seconds - half, Math.max(from / unit.seconds + half, middle));
   return [
-    layer(
+    drawLabels(
       [{ at, text }],
-      { type: "text", style: "alarm", fontSize: LARGE, fontWeight: "bold", baseline: "bottom", dy: -4 },
-      { x: { ...x, field: "at" }, y: { value: 0 }, text: { field: "text" } },
+      { style: "alarm", fontSize: LARGE, fontWeight: "bold", baseline: "bottom", dy: -4 },
+      { ...x, field: "at" },
+      { value: 0 },
     ),
   ];
 }
