@@ -9,7 +9,11 @@ import { complement, type Estimate, type Quantiles, times, UNKNOWN } from "../ke
 import { effectiveEvents } from "../kernel/statistics/events.js";
 import type { Interval } from "../kernel/statistics/interval.js";
 import { meanInterval } from "../kernel/statistics/means/mean.js";
-import { downtimeInterval, positiveTotalInterval } from "../kernel/statistics/means/positiveTotal.js";
+import {
+  downtimeInterval,
+  estimateEventRate,
+  positiveTotalInterval,
+} from "../kernel/statistics/means/positiveTotal.js";
 import { ratioInterval } from "../kernel/statistics/means/ratio.js";
 import { clopperPearson } from "../kernel/statistics/shares/clopperPearson.js";
 import { shareOfTime } from "../kernel/statistics/shares/shareOfTime.js";
@@ -141,9 +145,7 @@ function replicationsOf(model: Model, sample: Sample, mttf: Estimate | null, lev
 
 function countPerYear(sample: Sample, column: number | Float64Array, level: number): Estimate {
   const counts = typeof column === "number" ? sample.column(column) : column;
-  const count = compensatedSum(counts);
-  const events = { count, sum: count, sumOfSquares: count };
-  return times(positiveTotalInterval(counts, sample.observation.horizon, events, level, 1), YEAR);
+  return times(estimateEventRate(counts, sample.observation.horizon, level), YEAR);
 }
 
 /** The kinds in which storage loses its data. */

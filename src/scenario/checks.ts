@@ -1,8 +1,8 @@
-import { ARCHITECTURES, designsFor, UNNAMED } from "../architectures/registry.js";
+import { ARCHITECTURES, architectureNamed, designsFor, UNNAMED } from "../architectures/registry.js";
 import type { About } from "../cluster/section.js";
 import { SECTIONS } from "../cluster/sections.js";
 import { nodesIn } from "../cluster/site/sitesSection.js";
-import { nearest } from "../input/diagnostics/nearest.js";
+import { reportUnknownName } from "../input/diagnostics/knownName.js";
 import { type Finding, MOST_PROBLEMS, type PathPart, quote } from "../input/diagnostics/problem.js";
 import { lifeOf } from "../input/distributions/law.js";
 import { defaultsFrom } from "../input/presets/defaults.js";
@@ -23,29 +23,19 @@ import type { Written } from "./schema.js";
 import { isCluster } from "./stack/stackAsked.js";
 import { stackFindings } from "./stack/stackChecks.js";
 
-/** Architectures by name, with the nodes each has when nothing is said. */
-export type Architectures = Readonly<Record<string, number>>;
-
-/** Those that there are. */
-export const REGISTERED: Architectures = Object.fromEntries(
-  ARCHITECTURES.map(({ name, defaultNodes }) => [name, defaultNodes]),
-);
-
 /**
  * All nodes: as said, as the classes, sites or racks add up, or as the
  * architecture has them; undefined where there is none of that name.
  */
 export function totalNodes(
   written: Pick<Written, "nodes" | "nodeClasses" | "sites" | "network" | "architecture">,
-  architectures: Architectures,
 ): number | undefined {
   if (written.nodes !== undefined) return written.nodes;
   if (written.nodeClasses !== undefined) return sum(written.nodeClasses.map(({ count }) => count));
   const { sites = [], network } = written;
   const placed = sum(sites.map(nodesIn)) || sum((network?.racks ?? []).map(({ nodes }) => nodes));
   if (placed > 0) return placed;
-  const name = architectureName(written);
-  return Object.hasOwn(architectures, name) ? architectures[name] : undefined;
+  return architectureNamed(architectureName(written))?.defaultNodes;
 }
 
 /** A scenario with needs alone asks for a plan, one with a drill alone strikes a platform; until then it is one node. */
@@ -57,19 +47,19 @@ export function architectureName(written: Pick<Written, "architecture">): string
  * The same, each service of a stack with the nodes that its architecture
  * has when nothing is said, if they reach for all places it is in.
  */
-export function counted(written: Written, architectures: Architectures): Written {
+export function counted(written: Written): Written {
   if (!written.stack) return written;
   const services = Object.entries(written.stack.services).map(([name, service]) => {
-    const nodes = Array.isArray(service.in) && isCluster(service) ? totalNodes(service, architectures) : undefined;
+    const nodes = Array.isArray(service.in) && isCluster(service) ? totalNodes(service) : undefined;
     return [name, nodes !== undefined && nodes >= service.in!.length ? { ...service, nodes } : service] as const;
   });
   return { ...written, stack: { ...written.stack, services: Object.fromEntries(services) } };
 }
 
 /** What is well formed and still cannot be: counts that do not add up, names nobody knows, redundancy that is none. */
-export function impossibilities(written: Written, catalogue: Catalogue, architectures: Architectures): Finding[] {
+export function impossibilities(written: Written, catalogue: Catalogue): Finding[] {
   if (written.stack) {
-    const alone = (service: Written) => impossibilities(service, catalogue, architectures);
+    const alone = (service: Written) => impossibilities(service, catalogue);
     return [
       ...stackFindings(written, written.stack, alone),
       ...priceFindings(written, catalogue),
@@ -78,19 +68,19 @@ export function impossibilities(written: Written, catalogue: Catalogue, architec
     ];
   }
   return [
-    ...nameFindings(written, catalogue, architectures),
-    ...countFindings(written, architectures),
-    ...loadFindings(written, totalNodes(written, architectures)),
+    ...nameFindings(written, catalogue),
+    ...countFindings(written),
+    ...loadFindings(written, totalNodes(written)),
     ...failureFindings(written, namesUnder(catalogue, "failures")),
     ...timeFindings(written),
-    ...sectionFindings(written, totalNodes(written, architectures), catalogue),
+    ...sectionFindings(written, totalNodes(written), catalogue),
     ...priceFindings(written, catalogue),
     ...checkChanges(written),
     ...needsFindings(written),
     ...cloudFindings(written, catalogue),
     ...drillFindings(written, catalogue),
-    ...platformFindings(written, usualModes(catalogue), catalogue, totalNodes(written, architectures)),
-    ...experimentFindings(written, totalNodes(written, architectures)),
+    ...platformFindings(written, usualModes(catalogue), catalogue, totalNodes(written)),
+    ...experimentFindings(written, totalNodes(written)),
   ].slice(0, MOST_PROBLEMS);
 }
 
@@ -108,12 +98,11 @@ function sectionFindings(written: Written, nodes: number | undefined, catalogue:
   return Object.values(SECTIONS).flatMap((section) => section.findings?.(whole, about) ?? []);
 }
 
-function nameFindings(written: Written, catalogue: Catalogue, architectures: Architectures): Finding[] {
+function nameFindings(written: Written, catalogue: Catalogue): Finding[] {
   const found: Finding[] = [];
   const known = (path: PathPart[], name: string | undefined, names: readonly string[], reads?: readonly string[]) => {
     if (name === undefined || names.includes(name)) return;
-    const message = `${quote(name)} is not one of ${names.join(", ")}`;
-    found.push({ path, message, suggestion: nearest(name, names), reads });
+    found.push({ ...reportUnknownName(path, name, names), reads });
   };
   const contracts = namesUnder(catalogue, "repair");
   const isContract = (path: PathPart[], name: string | undefined) => known(path, name, contracts, ["repairContracts"]);
@@ -124,7 +113,7 @@ function nameFindings(written: Written, catalogue: Catalogue, architectures: Arc
       example: "architecture: n+1",
     });
   }
-  const designs = Object.keys(architectures);
+  const designs = ARCHITECTURES.map(({ name }) => name);
   known(["architecture"], written.architecture, designs);
   found.push(...ownContractFindings(written.repairContracts, catalogue));
   isContract(["repairContract"], written.repairContract);
@@ -139,8 +128,8 @@ function nameFindings(written: Written, catalogue: Catalogue, architectures: Arc
   return found;
 }
 
-function countFindings(written: Written, architectures: Architectures): Finding[] {
-  const nodes = totalNodes(written, architectures);
+function countFindings(written: Written): Finding[] {
+  const nodes = totalNodes(written);
   const found: Finding[] = [];
   const { nodeClasses, service } = written;
   // Without a design that exists, how many nodes it takes is not yet the question.

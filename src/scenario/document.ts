@@ -1,11 +1,10 @@
-import { OTHER_NAMES } from "../architectures/registry.js";
+import { ARCHITECTURES, OTHER_NAMES } from "../architectures/registry.js";
 import { type Finding, MOST_PROBLEMS, type PathPart, type Problem, pathText } from "../input/diagnostics/problem.js";
 import { asMeant, type KnownNames } from "../input/document/asMeant.js";
 import { alike } from "../input/document/keys.js";
 import { writingsOfWords } from "../input/document/synonyms.js";
 import { type Catalogue, namesUnder } from "../input/presets/presets.js";
 import { getOrCompute } from "../kernel/remembered.js";
-import { REGISTERED } from "./checks.js";
 import { eatenByShell, flagOf, inFlags, type Overrides, overlaid, overrideOf, unfolded } from "./overrides.js";
 import { findModeWarnings, listHomonyms, listReservedModes } from "./ownModes.js";
 import { withOwnContracts } from "./prices/ownContracts.js";
@@ -31,12 +30,11 @@ export function readDocument(
   fileName: string,
   catalogue: Catalogue,
   overrides: Overrides = {},
-  architectures = REGISTERED,
 ): Document {
   const yaml = yamlOfScenario(text, fileName);
   const asTyped = (path: readonly PathPart[]) => foldedIn(yaml.data, path);
   const locate = (finding: Finding) => yaml.locate({ ...finding, path: asTyped(finding.path) });
-  const presetNames = namesIn(withOwnContracts(catalogue, yaml.data), Object.keys(architectures));
+  const presetNames = namesIn(withOwnContracts(catalogue, yaml.data));
   const names = keepModeNames(presetNames, listHomonyms(yaml.data));
   const inFile = (path: readonly PathPart[], value: unknown, isQuantity: boolean) =>
     isQuantity && BY_PROGRAM.test(text) ? "1.0" : (yaml.textAt(asTyped(path)) ?? String(value));
@@ -122,7 +120,7 @@ export function valueAt(data: unknown, path: readonly PathPart[]): unknown {
 const known = new WeakMap<Catalogue, KnownNames>();
 
 /** Names with presets, where a scenario may also have names of its own; looked up once for a catalogue. */
-function namesIn(catalogue: Catalogue, architectures: readonly string[]): KnownNames {
+function namesIn(catalogue: Catalogue): KnownNames {
   const names = getOrCompute(known, catalogue, () => {
     const failures = listReservedModes(catalogue);
     const [contracts, like] = [namesUnder(catalogue, "repair"), namesUnder(catalogue, "prices")];
@@ -133,6 +131,7 @@ function namesIn(catalogue: Catalogue, architectures: readonly string[]): KnownN
     };
     return Object.fromEntries(Object.entries(lists).map(([key, list]) => [key, writingsOfWords(list)]));
   });
+  const architectures = ARCHITECTURES.map(({ name }) => name);
   const designs = writingsOfWords(architectures, OTHER_NAMES);
   return { ...names, architecture: designs, architectures: designs };
 }

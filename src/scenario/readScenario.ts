@@ -1,3 +1,4 @@
+import { architectureNamed } from "../architectures/registry.js";
 import { SECTIONS } from "../cluster/sections.js";
 import { findings } from "../input/diagnostics/findings.js";
 import {
@@ -11,15 +12,7 @@ import {
 import { partOf, withoutParts } from "../input/document/wellFormed.js";
 import { type Defaults, defaultsFrom } from "../input/presets/defaults.js";
 import type { Catalogue } from "../input/presets/presets.js";
-import {
-  type Architectures,
-  architectureName,
-  counted,
-  impossibilities,
-  REGISTERED,
-  totalNodes,
-  usualModes,
-} from "./checks.js";
+import { architectureName, counted, impossibilities, totalNodes, usualModes } from "./checks.js";
 import { readDocument, valueAt } from "./document.js";
 import { drillAsked } from "./drill/drill.js";
 import { experimentAsked } from "./drill/experiment.js";
@@ -51,25 +44,18 @@ export type ScenarioRead =
 
 /**
  * Reads a scenario from YAML or JSON text, with what flags override, and fills every default from the catalogue.
- * All problems come at once, in the order of the text; flags first. `architectures`, when given, are the only names
- * accepted, each with the number of nodes it has when nothing is said. Never throws for what a person wrote.
+ * Returns all problems at once: those in flags first, then the others in file order. Never throws on invalid input.
  */
 export function readScenario(
   text: string,
   fileName: string,
   catalogue: Catalogue,
   overrides: Overrides = {},
-  architectures = REGISTERED,
 ): ScenarioRead {
-  const {
-    data,
-    problems: unreadable,
-    warnings,
-    problemAt,
-  } = readDocument(text, fileName, catalogue, overrides, architectures);
+  const { data, problems: unreadable, warnings, problemAt } = readDocument(text, fileName, catalogue, overrides);
   if (data === undefined) return { problems: redactProblems(unreadable, text, fileName, catalogue) };
   const withOwn = (presets: Catalogue) => withOwnContracts(presets, data);
-  const { written, found } = validated(data, withOwn(catalogue), architectures);
+  const { written, found } = validated(data, withOwn(catalogue));
   const problems = oneAPlace([...unreadable, ...withoutMisnamed(found, data).map(problemAt)]);
   if (problems.length > 0 || written === undefined)
     return { problems: redactProblems(problems, text, fileName, catalogue) };
@@ -77,14 +63,14 @@ export function readScenario(
   const isForPlan = needs !== undefined && [architecture, drill, stack].every((other) => other === undefined);
   const filledFrom = (presets: Catalogue): ScenarioRead => ({
     scenario: {
-      ...scenarioOf(written, fileName, presets, architectures),
+      ...scenarioOf(written, fileName, presets),
       ...(warnings.length > 0 && { inputWarnings: warnings }),
     },
     problemAt,
     isForPlan,
     withPresets(presets) {
       const others = withOwn(presets);
-      const impossible = impossibilities(written, others, architectures);
+      const impossible = impossibilities(written, others);
       return impossible.length > 0 ? { problems: oneAPlace(impossible.map(problemAt)) } : filledFrom(others);
     },
   });
@@ -92,19 +78,13 @@ export function readScenario(
 }
 
 /** What stands in the document and all that is wrong with it. */
-function validated(
-  data: unknown,
-  catalogue: Catalogue,
-  architectures: Architectures,
-): { written?: Written; found: Finding[] } {
+function validated(data: unknown, catalogue: Catalogue): { written?: Written; found: Finding[] } {
   const read = scenarioSchema.safeParse(data, { reportInput: true });
   if (read.success) {
-    const written = counted(read.data, architectures);
-    return { written, found: impossibilities(written, catalogue, architectures) };
+    const written = counted(read.data);
+    return { written, found: impossibilities(written, catalogue) };
   }
-  const malformed = findings(read.error.issues, [], placesOf).map((finding) =>
-    tooFewNodes(finding, data, architectures),
-  );
+  const malformed = findings(read.error.issues, [], placesOf).map((finding) => tooFewNodes(finding, data));
   // What is well formed is checked all the same, so that a person need not come back for it. A block may be nothing without a part.
   const without = (part: (path: readonly PathPart[]) => readonly PathPart[]) => {
     const parts = new Map(malformed.map(({ path }) => [pathText(part(path)), part(path)]));
@@ -113,7 +93,7 @@ function validated(
   const least = without(partOf);
   const { parts, rest } = least.rest.success ? least : without((path) => path.slice(0, 1));
   if (!rest.success) return { found: malformed };
-  const impossible = impossibilities(counted(rest.data, architectures), catalogue, architectures);
+  const impossible = impossibilities(counted(rest.data), catalogue);
   const isSound = ({ path, reads = [] }: Finding) =>
     [pathText(partOf(path)), ...readFor(path), ...reads].every((part) => !parts.has(part)) && !isLessFor(path, parts);
   return { found: [...malformed, ...impossible.filter(isSound)] };
@@ -125,9 +105,9 @@ function isLessFor(path: readonly PathPart[], parts: ReadonlyMap<string, unknown
 }
 
 /** No number of nodes is right for every design: where one is named, what it has when nobody says is a way out. */
-function tooFewNodes(finding: Finding, data: unknown, architectures: Architectures): Finding {
+function tooFewNodes(finding: Finding, data: unknown): Finding {
   const { architecture = "", nodes } = data as { architecture?: unknown; nodes?: unknown };
-  const usual = Object.hasOwn(architectures, String(architecture)) ? architectures[String(architecture)] : undefined;
+  const usual = architectureNamed(String(architecture))?.defaultNodes;
   if (pathText(finding.path) !== "nodes" || usual === undefined || !(Number(nodes) < 1)) return finding;
   return { ...finding, message: `${quote(nodes)} is too few for ${architecture}`, suggestion: String(usual) };
 }
@@ -167,7 +147,7 @@ function oneAPlace(problems: readonly Problem[]): Problem[] {
   return first.sort(byPosition);
 }
 
-function scenarioOf(written: Written, fileName: string, catalogue: Catalogue, architectures: Architectures): Scenario {
+function scenarioOf(written: Written, fileName: string, catalogue: Catalogue): Scenario {
   const defaults = defaultsFrom(catalogue);
   let contract = written.repairContract;
   // Who repairs goes with what is repaired: nobody comes to mend a rented machine.
@@ -176,7 +156,7 @@ function scenarioOf(written: Written, fileName: string, catalogue: Catalogue, ar
   const prices = written.prices ?? implied ?? rented ?? defaults.word("prices", "operations.prices");
   const list = priceListName(prices);
   const named = () => (contract ??= defaults.word("repairContract", `operations.repairContract.${list}`));
-  const nodes = totalNodes(written, architectures) ?? 1;
+  const nodes = totalNodes(written) ?? 1;
   const isStateful = (written.state ?? defaults.nature("operations.state")) !== "stateless";
   const expansion = expandEnvironment(written, { nodes, isStateful, isRented: list === "cloud" }, catalogue);
   const { isModeled, modeledOutages, simulatedCauses } = expansion.environment;
@@ -227,7 +207,7 @@ function scenarioOf(written: Written, fileName: string, catalogue: Catalogue, ar
     experiment: experimentAsked(written, () => detectionOf(written, defaults)),
     stack:
       written.stack &&
-      stackOf(written, written.stack, catalogue, (service) => scenarioOf(service, fileName, catalogue, architectures)),
+      stackOf(written, written.stack, catalogue, (service) => scenarioOf(service, fileName, catalogue)),
     expect: (written.expect ?? []).map(expectationOf),
     assumptions: [...defaults.assumptions, ...expansion.assumptions],
     general: {

@@ -2,6 +2,7 @@ import type { Design } from "../architectures/architecture.js";
 import { designsFor } from "../architectures/registry.js";
 import { type DomainKind, holdsData, sitesWithNodes } from "../cluster/site/sitesSpec.js";
 import { YEAR } from "../input/units/time.js";
+import { sumBy } from "../kernel/collections.js";
 import { plus } from "../kernel/statistics/estimates.js";
 import type { Figures } from "../metrics/figures.js";
 import type { Cost } from "../results/result.js";
@@ -147,10 +148,7 @@ export function infrastructureLines(scenario: Scenario, design: Bought): Line[] 
 export function priceNode(scenario: Scenario): number {
   const buys = { clusteredNodes: 0, servingNodes: 0, loadBalancers: 0, dataCopies: 0, backup: false, staffHours: 0 };
   const total = (nodes: number): number =>
-    infrastructureLines({ ...scenario, spec: { ...scenario.spec, nodes } }, { buys, recoveryPoint: "replicas" }).reduce(
-      (sum, { perYear }) => sum + perYear,
-      0,
-    );
+    sumBy(itemsOf({ ...scenario, spec: { ...scenario.spec, nodes } }, { buys, recoveryPoint: "replicas" }), perYear);
   return total(scenario.spec.nodes + 1) - total(scenario.spec.nodes);
 }
 

@@ -11,6 +11,7 @@ import type { PartitionKind } from "../cluster/network/partitions.js";
 import type { ClusterSpec } from "../cluster/spec.js";
 import type { Law } from "../kernel/distributions/law.js";
 import { BoundedCache, getOrCompute, remembered } from "../kernel/remembered.js";
+import type { FaultKind } from "../platforms/protocol.js";
 import { platformNamed } from "../platforms/registry.js";
 import { clientsIncident } from "../platforms/shared/clients/withClients.js";
 import type { PlatformInForce, RtoAt, Scenario } from "../scenario/scenario.js";
@@ -104,7 +105,7 @@ export function sampleCutTiming(
   };
 }
 
-function buildModels({ name, settings }: PlatformInForce, rtoAt: RtoAt, kind: CutKind): CutModels {
+export function buildModels({ name, settings }: PlatformInForce, rtoAt: RtoAt, kind: FaultKind): CutModels {
   const protocol = platformNamed(name);
   const servers = (lasts?: number) => protocol.incident(settings, kind, lasts);
   if (rtoAt === "server") return { servers, whole: servers, end: "restored" };

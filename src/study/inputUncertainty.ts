@@ -5,7 +5,7 @@ import { meanInterval } from "../kernel/statistics/means/mean.js";
 import { exactFigures } from "../metrics/exact.js";
 import type { AcceleratedSample, Table } from "../metrics/sample.js";
 import type { DefaultThatMatters, Result } from "../results/result.js";
-import { TooManyStates } from "../solvers/markov/stateSpace/enumerate.js";
+import { orTooLarge } from "../solvers/markov/stateSpace/enumerate.js";
 import type { Pilot } from "../solvers/rareEvent/pilot.js";
 import { Column } from "../solvers/simulation/observers/observation.js";
 import { observationOf, type Question, sampleOf } from "./answer.js";
@@ -141,12 +141,7 @@ function solved(contenders: readonly Made[], ask: Ask): Seen[] | null {
 function solvedOne({ design: { model } }: Question): number | null {
   const maxStates = Math.floor(MOST_CELLS / model.layout.size);
   if (maxStates < fewestStates(model)) return null;
-  try {
-    return exactFigures(model, 0, { maxStates, insight: false }).perService.unavailability.mean ?? 0;
-  } catch (problem) {
-    if (problem instanceof TooManyStates) return null;
-    throw problem;
-  }
+  return orTooLarge(() => exactFigures(model, 0, { maxStates, insight: false }).perService.unavailability.mean ?? 0);
 }
 
 /**

@@ -9,11 +9,10 @@ import type { Law } from "../kernel/distributions/law.js";
 import { BoundedCache, getOrCompute } from "../kernel/remembered.js";
 import type { FaultKind, Protocol } from "../platforms/protocol.js";
 import { platformNamed } from "../platforms/registry.js";
-import { clientsIncident } from "../platforms/shared/clients/withClients.js";
 import { isOfDisk } from "../platforms/shared/incident/disk.js";
 import type { PlatformInForce, RtoAt, Scenario } from "../scenario/scenario.js";
 import { type Distilled, distil, type Unseen } from "../solvers/simulation/drill/distil.js";
-import { listNetworkFaults } from "./cutTiming.js";
+import { buildModels, listNetworkFaults } from "./cutTiming.js";
 import { decideNetworkFaults, findNodeQuorum } from "./platformNetwork.js";
 import { withStalls } from "./stalls.js";
 
@@ -141,13 +140,10 @@ function classesOf(platform: PlatformInForce, fault: FaultKind, at: RtoAt): read
 
 const distilledCache = new BoundedCache<Distilled | Unseen>();
 
-function distilled({ name, settings }: PlatformInForce, fault: FaultKind, at: RtoAt): Distilled | Unseen {
-  const protocol = platformNamed(name);
-  return getOrCompute(distilledCache, JSON.stringify([name, settings, fault, at]), () =>
-    at === "server"
-      ? distil(protocol.incident(settings, fault))
-      : distil(clientsIncident(protocol, settings, fault), "reached"),
-  );
+function distilled(platform: PlatformInForce, fault: FaultKind, at: RtoAt): Distilled | Unseen {
+  const { whole, end } = buildModels(platform, at, fault);
+  const key = JSON.stringify([platform.name, platform.settings, fault, at]);
+  return getOrCompute(distilledCache, key, () => distil(whole(), end));
 }
 
 function replaced(scenario: Scenario, platform: PlatformInForce, mode: FailureModeSpec): Replaced {

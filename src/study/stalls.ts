@@ -5,11 +5,11 @@ import { exponential } from "../kernel/distributions/exponential.js";
 import { immediate } from "../kernel/distributions/immediate.js";
 import { BoundedCache, getOrCompute } from "../kernel/remembered.js";
 import { platformNamed } from "../platforms/registry.js";
-import { clientsIncident } from "../platforms/shared/clients/withClients.js";
 import { endingAfter, inTime } from "../platforms/shared/incident/endingAfter.js";
 import { inSteps } from "../platforms/shared/incident/steps.js";
 import type { Scenario } from "../scenario/scenario.js";
 import { type DistilledStalls, distilStalls } from "../solvers/simulation/drill/distilStalls.js";
+import { buildModels } from "./cutTiming.js";
 
 /**
  * The scenario with its stalls as two more failure modes of every node: those that are over before the cluster acts, and those that cost
@@ -64,10 +64,8 @@ function distilled({ platform, spec, objectives }: Scenario, { lasts, kind, dete
         const declared = inSteps([{ name: "detection", law: detection!, ends: "both" }]);
         return distilStalls(lasts, (seconds) => endingAfter(seconds, declared, inTime), "restored");
       }
-      const protocol = platformNamed(platform.name);
-      return objectives.rtoAt === "server"
-        ? distilStalls(lasts, (seconds) => protocol.incident(platform.settings, kind, seconds), "restored")
-        : distilStalls(lasts, (seconds) => clientsIncident(protocol, platform.settings, kind, seconds), "reached");
+      const { whole, end } = buildModels(platform, objectives.rtoAt, kind);
+      return distilStalls(lasts, whole, end);
     },
   );
 }

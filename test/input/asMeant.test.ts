@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { formatProblem } from "../../src/input/diagnostics/problem.js";
 import { readYaml } from "../../src/input/yaml/yamlText.js";
 import { readScenario } from "../../src/scenario/readScenario.js";
-import { architectures, catalogue, problems, scenario } from "../scenario/catalogue.js";
+import { catalogue, problems, scenario } from "../scenario/catalogue.js";
 
 /** Without the functions of its laws, which are never the same twice. */
 const plain = (read: unknown): unknown =>
@@ -223,7 +223,7 @@ const keyRespelt = (key: string, way: number): string =>
 
 test("a document respelt at random is read as the clean one", { tags: "deep" }, () => {
   const read = (data: unknown) => {
-    const found = readScenario(JSON.stringify(data), "x.yaml", catalogue, {}, architectures);
+    const found = readScenario(JSON.stringify(data), "x.yaml", catalogue);
     return "problems" in found ? found.problems.map(formatProblem) : found.scenario;
   };
   fc.assert(

@@ -15,7 +15,7 @@ import { compare } from "../../src/study/compare/compare.js";
 import { sweep } from "../../src/study/compare/sweep.js";
 import { DEFAULT_ASK } from "../../src/study/method/ask.js";
 import { verifyScenario } from "../../src/study/verify/verifyScenario.js";
-import { architectures, catalogue, scenario } from "../scenario/catalogue.js";
+import { catalogue, scenario } from "../scenario/catalogue.js";
 
 const planned = (text: string) => plan({ text, fileName: "s.yaml", catalogue });
 const contender = (text: string) => {
@@ -84,7 +84,7 @@ const printed: Readonly<Record<string, readonly [schema: object, outputs: () => 
     jsonSchema("check", problemsSchema),
     () => {
       const read = readScenario("nodes: [x]\ntakeover: 2 huors\nnoodles: 3\na: [\n", "s.yaml", catalogue);
-      const other = readScenario("architecture: n+1\ntakeover: 2 huors\n", "s.yaml", catalogue, {}, architectures);
+      const other = readScenario("architecture: n+1\ntakeover: 2 huors\n", "s.yaml", catalogue);
       return [read, other].map((one) => problemsJson("problems" in one ? one.problems : [])).concat(problemsJson([]));
     },
   ],
@@ -102,7 +102,7 @@ describe.each(Object.entries(printed))("%s --json", (_, [schema, outputs]) => {
 });
 
 test("a problem in JSON says what stands at its place, and what to write instead", () => {
-  const read = readScenario("architecture: n+1\ntakeover: 2 huors\n", "s.yaml", catalogue, {}, architectures);
+  const read = readScenario("architecture: n+1\ntakeover: 2 huors\n", "s.yaml", catalogue);
   expect(JSON.parse(problemsJson("problems" in read ? read.problems : []))).toEqual({
     formatVersion: "1.0",
     problems: [

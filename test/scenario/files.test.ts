@@ -12,7 +12,6 @@ import fixture from "../fixtures/exactCases.json" with { type: "json" };
 import { catalogue } from "./catalogue.js";
 
 const root = new URL("../../scenarios/", import.meta.url);
-const architectures = Object.fromEntries(ARCHITECTURES.map(({ name, defaultNodes }) => [name, defaultNodes]));
 const files = readdirSync(root, { recursive: true, encoding: "utf8" })
   .map((file) => file.replaceAll("\\", "/"))
   .filter((file) => file.endsWith(".yaml"))
@@ -23,7 +22,7 @@ const everyday = files.filter((file) => !file.includes("/"));
 const textOf = (file: string) => readFileSync(new URL(file, root), "utf8");
 
 function scenarioIn(file: string): Scenario {
-  const read = readScenario(textOf(file), file, catalogue, {}, architectures);
+  const read = readScenario(textOf(file), file, catalogue);
   if ("problems" in read) throw new Error(read.problems.map(formatProblem).join("\n"));
   return read.scenario;
 }
@@ -67,7 +66,7 @@ describe("every scenario that is shipped", () => {
 
   it("shows every architecture", () => {
     const shown = new Set(everyday.map((file) => scenarioIn(file).architecture));
-    const missing = Object.keys(architectures).filter((name) => !shown.has(name));
+    const missing = ARCHITECTURES.map(({ name }) => name).filter((name) => !shown.has(name));
     expect(missing, "give each of these a scenario in scenarios/ that teaches what it is for").toEqual([]);
     expect(everyday.length).toBeGreaterThanOrEqual(9);
   });

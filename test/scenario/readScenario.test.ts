@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { withPreset } from "../../src/input/presets/presets.js";
 import { readScenario } from "../../src/scenario/readScenario.js";
-import { architectures, catalogue, problems, scenario } from "./catalogue.js";
+import { catalogue, problems, scenario } from "./catalogue.js";
 
 const YEAR = 8766 * 3600;
 
@@ -492,10 +492,10 @@ experiment:
   });
 
   test("an architecture can add its own, at the place", () => {
-    const read = readScenario("architecture: n+1\nnodes: 1\n", "x.yaml", catalogue, {}, architectures);
+    const read = readScenario("architecture: n+1\nnodes: 1\n", "x.yaml", catalogue);
     const finding = { path: ["nodes"], message: "n+1 needs at least 2 nodes", suggestion: "nodes: 2" };
     expect("problemAt" in read && read.problemAt(finding)).toMatchObject({ line: 2, column: 8, path: "nodes" });
-    const flagged = readScenario("architecture: n+1\n", "x.yaml", catalogue, { nodes: "1" }, architectures);
+    const flagged = readScenario("architecture: n+1\n", "x.yaml", catalogue, { nodes: "1" });
     expect("problemAt" in flagged && flagged.problemAt(finding)).toMatchObject({ file: "--nodes" });
   });
 
@@ -544,7 +544,7 @@ expect: [{figure: nines, value: 3.5, within: 1e-3}]
   fc.assert(
     fc.property(fc.array(edit, { minLength: 1, maxLength: 3 }), (edits) => {
       const mutated = edits.reduce((now, [at, cut, put]) => now.slice(0, at) + put + now.slice(at + cut), text);
-      const read = readScenario(mutated, "x.yaml", catalogue, {}, architectures);
+      const read = readScenario(mutated, "x.yaml", catalogue);
       if ("scenario" in read) expect(read.scenario.spec.nodes).toBeGreaterThan(0);
       else {
         expect(read.problems.length).toBeGreaterThan(0);

@@ -17,3 +17,8 @@ export function knownName(
   const there = names.length > 0 ? `there are ${names.slice(0, LISTED).join(", ")}${more}` : none;
   return [{ path, message: `no ${what} is called ${quote(name)}; ${there}`, suggestion: nearest(name, names) }];
 }
+
+/** The finding for a name that is not among the allowed ones, with the nearest of them as a suggestion. */
+export function reportUnknownName(path: readonly PathPart[], name: string, allowed: readonly string[]): Finding {
+  return { path, message: `${quote(name)} is not one of ${allowed.join(", ")}`, suggestion: nearest(name, allowed) };
+}

@@ -1,8 +1,8 @@
 import type { Component, Declare, Kind } from "../model.js";
 import { fieldView, type GroupPlan, type Layout, layOut } from "../world.js";
-import { connect } from "./connect.js";
+import { connect, type Named } from "./connect.js";
 import type { ActivityId, ChoiceId, GroupId } from "./ids.js";
-import type { Activity, Bench, Bound, Choice, Lot, Owned, Part, Wiring } from "./part.js";
+import type { Activity, Bench, Choice, Lot, Owned, Part, Wiring } from "./part.js";
 
 /** The parts of a model put together: what each owns has a number now. */
 export interface Assembly {
@@ -19,12 +19,8 @@ export interface Assembly {
 /** Numbers what the parts own, in their order. */
 export function number(parts: readonly Owned[]): Assembly {
   const layout = layOut(groupsOf(parts));
-  const group = (name: string): GroupId =>
-    placeOf(
-      name,
-      "group",
-      layout.groups.map((g) => g.name),
-    );
+  const groupNames = layout.groups.map((g) => g.name);
+  const group = (name: string): GroupId => placeOf(name, "group", groupNames);
   const kinds = (plans: readonly (readonly [string, { readonly of: string }])[]): Kind[] =>
     plans.map(([name, { of, ...rest }]) => ({ name, group: group(of), ...rest }));
   const activities = kinds(parts.flatMap((part) => Object.entries(part.activities ?? {})));
@@ -98,25 +94,14 @@ export function bring<B, Signals extends Pulse, Gates>(
   const speaker = new Speaker();
   const signals = unwired<Signals>(wiring.signals);
   const gates = unwired<Gates>(wiring.gates);
-  const choiceNamed = (name: string): ChoiceId =>
-    placeOf(
-      name,
-      "choice",
-      choices.map((kind) => kind.name),
-    );
+  const activityNames = activities.map((kind) => kind.name);
+  const choiceNames = choices.map((kind) => kind.name);
+  const choiceNamed = (name: string): ChoiceId => placeOf(name, "choice", choiceNames);
   const bench = prepare({
     layout,
     cells,
     view: (group, field) => fieldView(layout, cells, group, field),
-    activity: (name) =>
-      activityOf(
-        speaker,
-        placeOf(
-          name,
-          "activity",
-          activities.map((kind) => kind.name),
-        ),
-      ),
+    activity: (name) => activityOf(speaker, placeOf(name, "activity", activityNames)),
     choice: (name) => choiceOf(speaker, choiceNamed(name)),
     lot: (name) => lotOf(speaker, choiceNamed(name)),
     mark: (mark, subject) => speaker.mark.call(speaker.declare, mark, subject),
@@ -203,8 +188,6 @@ function lotOf(speaker: Speaker, id: ChoiceId): Lot {
     return subjects.filter((subject) => declare.choose(id, subject, weights) === 1);
   };
 }
-
-type Named<S, G> = { readonly name: string; readonly does: Bound<S, G> };
 
 /** Of each activity, by number, what its part does when it ends or whom that blames. */
 function handlersOf<S, G>(parts: readonly Owned[], bound: readonly Named<S, G>[], what: "ends" | "blames") {

@@ -1,6 +1,6 @@
 import type { Bound, Wiring } from "./part.js";
 
-interface Named<S, G> {
+export interface Named<S, G> {
   readonly name: string;
   readonly does: Bound<S, G>;
 }

@@ -1,5 +1,5 @@
 import { log, log1p, pow } from "../math/maths.js";
-import { gammaP, gammaQ } from "../math/special/distributions.js";
+import { gammaP, gammaQ, tailFraction } from "../math/special/distributions.js";
 import { lnGamma } from "../math/special/lnGamma.js";
 import type { Stream } from "../random/stream.js";
 import { withRecipe } from "../tasks/recipes.js";
@@ -98,21 +98,4 @@ function lnGammaTail(a: number, x: number): number {
   if (x < a) return log1p(-gammaP(a, x));
   const q = gammaQ(a, x);
   return q > TINY ? log(q) : a * log(x) - x - lnGamma(a) + log(tailFraction(a, x));
-}
-
-/** 1/(x+1−a− 1(1−a)/(x+3−a− 2(2−a)/(x+5−a− …))) by Lentz's method, for x far above a. */
-function tailFraction(a: number, x: number): number {
-  let b = x + 1 - a;
-  let c = Number.POSITIVE_INFINITY;
-  let d = 1 / b;
-  let value = d;
-  for (let n = 1, factor = 0; Math.abs(factor - 1) > 2e-16 && n < 10_000; n++) {
-    const numerator = n * (a - n);
-    b += 2;
-    d = 1 / (b + numerator * d);
-    c = b + numerator / c;
-    factor = c * d;
-    value *= factor;
-  }
-  return value;
 }

@@ -16,11 +16,10 @@ import {
 } from "../../platforms/shared/settings/warnings.js";
 import { settingsField } from "../platform.js";
 import type { Drill } from "../scenario.js";
-import { threshold } from "./experimentSchema.js";
+import { MOST_TRIALS, threshold } from "./experimentSchema.js";
 import { struckBy, struckFindings, type WrittenFault } from "./membersStruck.js";
 
 const TRIALS = 1000;
-const MOST_TRIALS = 1_000_000;
 
 // What is the same on every platform is made once.
 const STRIKING = {

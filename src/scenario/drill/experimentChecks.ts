@@ -1,25 +1,16 @@
-import type { WrittenDomain } from "../../cluster/site/sitesSection.js";
 import { nearest } from "../../input/diagnostics/nearest.js";
 import type { Finding, PathPart } from "../../input/diagnostics/problem.js";
 import { lawOf } from "../../input/distributions/law.js";
 import { formatDuration } from "../../input/units/duration.js";
-import { type AskedTime, oneTimeFindings } from "../../objectives/byClass.js";
+import { oneTimeFindings } from "../../objectives/byClass.js";
+import type { Written } from "../schema.js";
 import { nodesNamed, type Zones, zonesKnown } from "./experiment.js";
 import type { WrittenExperiment, WrittenFault } from "./experimentSchema.js";
 import type { Threshold } from "./threshold.js";
 
-/** What an experiment is checked against. */
-interface Asked {
-  readonly experiment?: WrittenExperiment | undefined;
-  readonly drill?: unknown;
-  readonly sites?: readonly WrittenDomain[] | undefined;
-  readonly service?: { readonly demand?: number | undefined } | undefined;
-  readonly objectives?: { readonly rto?: AskedTime | undefined; readonly rtoFrom?: string | undefined } | undefined;
-}
-
 /** What is well formed and still cannot be played: nodes that are not there, faults after the end or on top of one another. */
 export function experimentFindings(
-  { experiment, drill, sites, service, objectives }: Asked,
+  { experiment, drill, sites, service, objectives }: Written,
   nodes: number | undefined,
 ): Finding[] {
   if (experiment === undefined) return [];

@@ -9,7 +9,7 @@ import { name } from "../../input/document/name.js";
 import type { Parsed } from "../../input/units/quantity.js";
 import { parseThreshold } from "./threshold.js";
 
-const MOST_TRIALS = 1_000_000;
+export const MOST_TRIALS = 1_000_000;
 const MOST_FAULTS = 100;
 
 /** Who is struck, as written: a selector, nodes by name, or a zone. */

@@ -1,7 +1,9 @@
+import { reportUnknownName } from "../../input/diagnostics/knownName.js";
 import { nearest } from "../../input/diagnostics/nearest.js";
 import { type Finding, type PathPart, quote } from "../../input/diagnostics/problem.js";
 import type { FaultKind, Members } from "../../platforms/protocol.js";
 import type { Absence } from "../../platforms/shared/incident/absences.js";
+import type { Drill } from "../scenario.js";
 
 /** One of several faults of a drill on a platform, as written. */
 export interface WrittenFault {
@@ -16,11 +18,7 @@ export interface WrittenFault {
 const PRIMARY = "primary";
 
 /** The fault that the incident begins with, and the members that are away meanwhile. */
-interface Struck {
-  readonly fault: FaultKind;
-  readonly lasts: number | undefined;
-  readonly absences: readonly (Absence & { readonly target: string })[];
-}
+type Struck = Pick<Drill, "fault" | "lasts" | "absences">;
 
 const isPrimary = ({ target = PRIMARY }: WrittenFault): boolean => target === PRIMARY;
 
@@ -67,7 +65,7 @@ export function struckFindings(
 }
 
 function ofPrimary({ kind, at = 0 }: WrittenFault, known: readonly string[], path: PathPart[]): Finding[] {
-  if (!known.includes(kind)) return [unknownKind(kind, known, path)];
+  if (!known.includes(kind)) return [reportUnknownName([...path, "kind"], kind, known)];
   if (at === 0) return [];
   return [
     { path: [...path, "at"], message: "must be 0 s: all times run from the fault of whoever leads", suggestion: "0s" },
@@ -89,12 +87,7 @@ function ofMember(
     return [{ path: [...path, "target"], message, suggestion: nearest(target, members.names) }];
   }
   const known = [...members.faults, "hostLoss"];
-  return known.includes(kind) ? [] : [unknownKind(kind, known, path)];
-}
-
-function unknownKind(kind: string, known: readonly string[], path: PathPart[]): Finding {
-  const message = `${quote(kind)} is not one of ${known.join(", ")}`;
-  return { path: [...path, "kind"], message, suggestion: nearest(kind, known) };
+  return known.includes(kind) ? [] : [reportUnknownName([...path, "kind"], kind, known)];
 }
 
 /** A member that goes while it is away. */

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { nearest } from "../../input/diagnostics/nearest.js";
-import { type Finding, quote } from "../../input/diagnostics/problem.js";
+import { reportUnknownName } from "../../input/diagnostics/knownName.js";
+import type { Finding } from "../../input/diagnostics/problem.js";
 import { law } from "../../input/distributions/lawNotation.js";
 import { block, crews, moneyRate } from "../../input/document/fields.js";
 import { type Catalogue, namesUnder, type Preset } from "../../input/presets/presets.js";
@@ -59,9 +59,9 @@ function withContract({ presets }: Catalogue, [name, contract]: [string, z.input
 /** A contract that is like none there is. */
 export function ownContractFindings(written: z.output<typeof ownContracts> = {}, catalogue: Catalogue): Finding[] {
   const names = namesUnder(catalogue, "repair");
-  return Object.entries(written).flatMap(([name, { like }]) => {
-    if (like === undefined || names.includes(like)) return [];
-    const message = `${quote(like)} is not one of ${names.join(", ")}`;
-    return [{ path: ["repairContracts", name, "like"], message, suggestion: nearest(like, names) }];
-  });
+  return Object.entries(written).flatMap(([name, { like }]) =>
+    like === undefined || names.includes(like)
+      ? []
+      : [reportUnknownName(["repairContracts", name, "like"], like, names)],
+  );
 }

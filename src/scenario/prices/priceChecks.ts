@@ -1,3 +1,4 @@
+import { reportUnknownName } from "../../input/diagnostics/knownName.js";
 import { nearest } from "../../input/diagnostics/nearest.js";
 import { type Finding, type PathPart, quote } from "../../input/diagnostics/problem.js";
 import { presetOf } from "../../input/presets/defaults.js";
@@ -56,11 +57,8 @@ function listFindings(given: GivenPrices, path: readonly PathPart[], usual: stri
   if (name === undefined) {
     return [{ path, message: `needs the list it starts from (${lists.join(", ")})`, example: `like: ${usual}` }];
   }
-  if (!lists.includes(name)) {
-    const at = typeof given === "string" ? path : [...path, LIKE];
-    const message = `${quote(name)} is not one of ${lists.join(", ")}`;
-    return [{ path: at, message, suggestion: nearest(name, lists) }];
-  }
+  if (!lists.includes(name))
+    return [reportUnknownName(typeof given === "string" ? path : [...path, LIKE], name, lists)];
   return changesOf(given).flatMap(([item, value]) => kindFindings([...path, item], item, value, name, catalogue));
 }
 

@@ -99,10 +99,10 @@ export class Acceleration {
     this.trunk.reset();
     const rate = RARE * averageRate(this.trunk);
     const isSeldom = ({ mean }: Law) => mean < Number.POSITIVE_INFINITY && 1 / mean < rate;
-    this.isRare = remembered((law) => isSeldom(law) && canBeForced(law));
+    this.isRare = remembered((law) => isSeldom(law) && hasHazard(law));
     const unforced = clocksOf(this.trunk)
       .map((id) => this.trunk.law[id]!)
-      .filter((law) => isSeldom(law) && !canBeForced(law));
+      .filter((law) => isSeldom(law) && !hasHazard(law));
     this.seldomest = unforced.reduce((most, { mean }) => Math.max(most, mean), 0);
     this.rareHazard = new Float64Array(this.trunk.law.length);
   }
@@ -229,5 +229,3 @@ function averageRate(course: Course): number {
   const many = clocks.reduce((sum, id) => sum + course.many(id), 0);
   return clocks.reduce((sum, id) => sum + course.many(id) / course.law[id]!.mean, 0) / many;
 }
-
-const canBeForced = (law: Law): boolean => hasHazard(law) && law.kind !== "uniform";

@@ -1,4 +1,5 @@
 import type { Law } from "../../kernel/distributions/law.js";
+import { withRoom } from "../../kernel/portable.js";
 
 /** Room for members that is made at first. */
 const FEW = 8;
@@ -55,7 +56,7 @@ export class Crowds {
   join(clock: number, law: Law, speed: number): number {
     const crowd = this.crowdOf(law, speed);
     const place = this.counts[crowd]!++;
-    if (place === this.members[crowd]!.length) this.grow(crowd);
+    if (place === this.members[crowd]!.length) this.members[crowd] = withRoom(this.members[crowd]!, place + 1);
     this.members[crowd]![place] = clock;
     this.place[clock] = place;
     this.of[clock] = crowd;
@@ -93,11 +94,5 @@ export class Crowds {
     laws[free] = law;
     speeds[free] = speed;
     return free;
-  }
-
-  private grow(crowd: number): void {
-    const longer = new Int32Array(2 * this.members[crowd]!.length);
-    longer.set(this.members[crowd]!);
-    this.members[crowd] = longer;
   }
 }

@@ -1,5 +1,6 @@
 import { YEAR } from "../../input/units/time.js";
 import { DOWN, type Model } from "../../kernel/model.js";
+import { withRoom } from "../../kernel/portable.js";
 import { WeightedDurations } from "../../kernel/statistics/durations/weightedDurations.js";
 import { Column, type Observation } from "../simulation/observers/observation.js";
 import { type Collector, Paths } from "../simulation/observers/paths.js";
@@ -22,11 +23,7 @@ class Waiting implements Collector {
   tape: number[] | null = null;
 
   add(seconds: number): void {
-    if (this.many === this.waiting.length) {
-      const longer = new Float64Array(2 * this.many);
-      longer.set(this.waiting);
-      this.waiting = longer;
-    }
+    if (this.many === this.waiting.length) this.waiting = withRoom(this.waiting, this.many + 1);
     this.waiting[this.many++] = seconds;
   }
 

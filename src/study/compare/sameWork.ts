@@ -2,12 +2,10 @@ import type { Problem } from "../../input/diagnostics/problem.js";
 import type { Overrides } from "../../scenario/overrides.js";
 import type { Question } from "../answer.js";
 import { type Bought, copiesFor, type SameWork } from "./purchases.js";
-
-/** A design as it is asked for, or what is wrong with it. */
-type Attempt = Question | { readonly problems: readonly Problem[] };
+import type { Asked } from "./sweep.js";
 
 /** Asks for a design: the scenario and flags as given, these fields over them. */
-export type Asking = (overrides: Overrides) => Attempt;
+export type Asking = (overrides: Overrides) => Asked;
 
 /** What is compared, and how often each is bought. */
 interface Field {
@@ -57,7 +55,7 @@ const besides = (design: number, one: Question): Bought => ({
 });
 
 /** The architecture with the nodes asked for; one that cannot have so many has its own number of them. */
-function withNodes(architecture: string, nodes: string | undefined, ask: Asking): Attempt {
+function withNodes(architecture: string, nodes: string | undefined, ask: Asking): Asked {
   const asked = ask({ architecture, ...(nodes !== undefined && { nodes }) });
   // What is no number of nodes is wrong for all of them.
   if (!("problems" in asked) || nodes === undefined || !/^[1-9]\d*$/.test(nodes)) return asked;
@@ -84,7 +82,7 @@ const hosts = (one: Question): boolean => servicesOf(one) > 1;
 const shares = ({ design }: Question): boolean => !design.model.services.marked;
 
 /** With the same spares, more of the nodes at work. */
-function hosting({ scenario, design }: Question, services: number, ask: Asking): Attempt {
+function hosting({ scenario, design }: Question, services: number, ask: Asking): Asked {
   const { architecture, spec } = scenario;
   return ask({ architecture, nodes: String(spec.nodes - design.model.services.count + services) });
 }
@@ -93,7 +91,7 @@ function hosting({ scenario, design }: Question, services: number, ask: Asking):
  * Services that have a node each are as much work as so many nodes carry together: of as many nodes as the largest has, that many
  * are needed. Where the demand of one is stated, the demand of all is that many times as much.
  */
-function sharing({ scenario }: Question, services: number, largest: Question, ask: Asking): Attempt {
+function sharing({ scenario }: Question, services: number, largest: Question, ask: Asking): Asked {
   const { architecture, spec } = scenario;
   const { load } = spec;
   const nodes = String(Math.max(largest.scenario.spec.nodes, services + 1));

@@ -15,6 +15,7 @@ import type { Drill, Scenario } from "../../scenario/scenario.js";
 import { playIncident } from "../../solvers/simulation/drill/incident.js";
 import { Simulation } from "../../solvers/simulation/simulation.js";
 import type { Progress } from "../method/ask.js";
+import { DEFAULT_ASK } from "../method/ask.js";
 import { warnOfIdleClientSettings } from "./idleClientSettings.js";
 import { inBlocks } from "./trials.js";
 
@@ -32,13 +33,17 @@ interface Trials {
 }
 
 const BINS = 16;
-const LEVEL = 0.95;
 
 /**
  * Plays the fault of a scenario's drill in each of its trials. Quantiles have their order-statistic intervals at `level`.
  * @throws RangeError when a trial goes on without end.
  */
-export function playDrill(scenario: Scenario, drill: Drill, level = LEVEL, progress: Progress = () => {}): DrillResult {
+export function playDrill(
+  scenario: Scenario,
+  drill: Drill,
+  level = DEFAULT_ASK.level,
+  progress: Progress = () => {},
+): DrillResult {
   const trials = played(scenario.seed, drill, progress);
   const timeToDetect = quantiles(trials.detected, level);
   const timeToRecover = quantiles(trials.restored, level);

@@ -16,6 +16,7 @@ import type { Scenario } from "../../scenario/scenario.js";
 import type { FaultPlayed, Playing } from "../../solvers/simulation/drill/drill.js";
 import { assumptionsOf } from "../answer.js";
 import type { Progress } from "../method/ask.js";
+import { DEFAULT_ASK } from "../method/ask.js";
 import type { Latency } from "../requests/latency.js";
 import { requestsOver } from "../requests/spans.js";
 import { playTold, stage } from "./playing.js";
@@ -31,8 +32,6 @@ import {
 import { warnOfUnmodeledFaults } from "./strikes.js";
 import { inBlocks } from "./trials.js";
 
-const LEVEL = 0.95;
-
 /**
  * Plays the experiment of a scenario on its own cluster, once or many times; the first playing is told.
  * @throws RangeError when the design has no cluster of nodes to strike.
@@ -41,7 +40,7 @@ export function playExperiment(
   scenario: Scenario,
   design: Design,
   asked: ExperimentAsked,
-  level = LEVEL,
+  level = DEFAULT_ASK.level,
   progress: Progress = () => {},
 ): ExperimentResult {
   const about = { scenario, design, asked };

@@ -9,9 +9,10 @@ import type { ExperimentAsked } from "../../scenario/drill/experiment.js";
 import { isUpperLimit, keeps, type Statistic, type Threshold } from "../../scenario/drill/threshold.js";
 import type { Scenario } from "../../scenario/scenario.js";
 import type { Playing } from "../../solvers/simulation/drill/drill.js";
-import { type Requests, type Served, type Stretch, servedIn } from "../requests/flow.js";
-import { type Latency, latencyOf } from "../requests/latency.js";
-import { clipped, hasCapacity, UNLIMITED } from "../requests/spans.js";
+import { DEFAULT_ASK } from "../method/ask.js";
+import { countRequests, type Requests, type Served, type Stretch, servedIn } from "../requests/flow.js";
+import type { Latency } from "../requests/latency.js";
+import { latencyIn, UNLIMITED, within } from "../requests/spans.js";
 
 /** What one playing comes to. Seconds, shares of one; +Infinity for what never came. */
 export interface PlayingFigures {
@@ -96,17 +97,9 @@ export function phasesOf({ faults, trajectory }: Playing, { stretches }: Served,
   return [...phase("before", 0, begin), ...phase("during", begin, over), ...phase("after", over, end)];
 }
 
-const within = (stretches: readonly Stretch[], from: number, to: number): Stretch[] =>
-  stretches.filter((one) => one.from < to && one.to > from).map((one) => clipped(one, from, to));
-
-const latencyIn = (stretches: readonly Stretch[], requests: Requests): Latency | null =>
-  hasCapacity(requests) ? latencyOf(stretches, requests) : null;
-
 function errorRateOf(stretches: readonly Stretch[]): number {
-  const sum = (of: (stretch: Stretch) => number) =>
-    stretches.reduce((total, stretch) => total + of(stretch) * (stretch.to - stretch.from), 0);
-  const offered = sum((stretch) => stretch.offered);
-  return offered > 0 ? sum((stretch) => stretch.failed) / offered : 0;
+  const offered = countRequests(stretches, "offered");
+  return offered > 0 ? countRequests(stretches, "failed") / offered : 0;
 }
 
 /** Seconds in which a level is not zero; 0 where the model does not have it. */
@@ -121,8 +114,6 @@ function secondsOf({ trajectory: { times, rows, end } }: Playing, level: number,
 function lossOf({ spec: { backup } }: Scenario, incidents: number): number {
   return incidents * oldest(leftOf(backup));
 }
-
-const LEVEL = 0.95;
 
 /**
  * Holds a threshold against all playings. With a statistic, that of the faults or of the playings; without, every single
@@ -149,6 +140,6 @@ function worst(values: readonly number[], threshold: Threshold): number {
 
 function overAll(values: readonly number[], statistic: Statistic): number {
   if (values.length === 0) return 0;
-  const seen = quantiles(Float64Array.from(values), LEVEL)[statistic];
+  const seen = quantiles(Float64Array.from(values), DEFAULT_ASK.level)[statistic];
   return (typeof seen === "number" ? seen : seen.mean) ?? Number.POSITIVE_INFINITY;
 }

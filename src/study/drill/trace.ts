@@ -92,7 +92,6 @@ interface Found {
 /** Plays replications of a cluster and, where it is to tell, remembers what happened since all was well. */
 class OutageSearch {
   events = 0;
-  private readonly model: ClusterModel;
   private readonly horizon: number;
   private readonly simulation: Simulation<ReturnType<ClusterModel["newWorld"]>>;
   private readonly levels: Float64Array;
@@ -100,20 +99,17 @@ class OutageSearch {
   private before: readonly Told[] = [];
   private state = UP;
 
-  /** What an outage must be charged to so as to count; undefined: anything. */
-  private readonly origin: string | undefined;
   private readonly charged: Float64Array;
   private isWanted = false;
 
   constructor(
-    model: ClusterModel,
+    private readonly model: ClusterModel,
     { horizon, seed }: Scenario,
-    origin?: string,
+    /** What an outage must be charged to so as to count; undefined: anything. */
+    private readonly origin?: string,
     private readonly tells = false,
   ) {
-    this.origin = origin;
     this.charged = new Float64Array(model.causes.length);
-    this.model = model;
     this.horizon = horizon;
     this.levels = new Float64Array(model.levels.length);
     this.simulation = new Simulation(tells ? this.heard(model) : model, masterKey(seed));

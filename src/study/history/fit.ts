@@ -7,12 +7,11 @@ import { complement, type Estimate, times } from "../../kernel/statistics/estima
 import { poissonRateInterval } from "../../kernel/statistics/means/poissonRate.js";
 import { positiveTotalInterval } from "../../kernel/statistics/means/positiveTotal.js";
 import type { Fit } from "../../results/fit.js";
+import { DEFAULT_ASK } from "../method/ask.js";
 import type { Observed } from "./observed.js";
 import { byCause, lengthOf, type Track, tallyOf, totalOf } from "./outages.js";
 import { forecastDowntime } from "./prediction.js";
 import { shareOfWeek } from "./serviceClock.js";
-
-const LEVEL = 0.95;
 
 /** What a history shows: availability, in all and by month and service, and the laws of its lives and repairs. */
 export function fitOf({ grounds, incidents, tracks, services, months, serviceHours, horizon }: Observed): Fit {
@@ -37,7 +36,7 @@ export function fitOf({ grounds, incidents, tracks, services, months, serviceHou
     availability: complement(share),
     downtimePerYear: times(share, secondsPerYear),
     outagesPerYear: {
-      ...poissonRateInterval(outages.length, watched / secondsPerYear, LEVEL),
+      ...poissonRateInterval(outages.length, watched / secondsPerYear, DEFAULT_ASK.level),
       mean: (outages.length * secondsPerYear) / watched,
     },
     months: months.map(({ month, seconds, outages: own }) => ({ month, seconds, ...figuresOf(own, seconds, usual) })),
@@ -69,9 +68,9 @@ function shareDown(outages: readonly Span[], watched: number, usual: number): Es
   const sum = totalOf(outages);
   const sumOfSquares = outages.reduce((all, one) => all + lengthOf(one) * lengthOf(one), 0);
   // A time that is all one outage says nothing of the long run.
-  if (sum >= watched) return { mean: 1, low: 0, high: 1, level: LEVEL };
+  if (sum >= watched) return { mean: 1, low: 0, high: 1, level: DEFAULT_ASK.level };
   const events = { count: outages.length, sum, sumOfSquares };
-  return { ...positiveTotalInterval([sum], watched, events, LEVEL, usual, 1), mean: sum / watched };
+  return { ...positiveTotalInterval([sum], watched, events, DEFAULT_ASK.level, usual, 1), mean: sum / watched };
 }
 
 const figuresOf = (outages: readonly Span[], watched: number, usual: number) => ({

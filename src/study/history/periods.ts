@@ -6,6 +6,7 @@ import type { Stream } from "../../kernel/random/stream.js";
 import type { Quantiles } from "../../kernel/statistics/estimates.js";
 import { compensatedSum } from "../../kernel/statistics/sum.js";
 import type { ServiceHours } from "../../objectives/availability.js";
+import type { Sampler } from "../../solvers/rareEvent/lengthBiased.js";
 import { servedUntil } from "../work/serviceHours.js";
 import { createStream, type Factors } from "./drift.js";
 import { shareOfWeek } from "./serviceClock.js";
@@ -59,7 +60,6 @@ export function drawServiceDowntimes(
 
 const SHARE_SAMPLES = 100_000;
 
-type Sampler = (stream: Stream) => number;
 type Variation = (stream: Stream) => Factors;
 
 const createSampler = (lengths: Quantiles | null, mean: number): Sampler =>

@@ -266,10 +266,8 @@ function mean(rows: readonly Float64Array[], what: Observation, level: number): 
 }
 
 function perSecond(totals: Float64Array, { horizon }: Observation, level: number): Interval {
-  return meanInterval(
-    totals.map((x) => x / horizon),
-    level,
-  );
+  const rates = totals.map((x) => x / horizon);
+  return meanInterval(rates, level);
 }
 
 function refusal(model: Model, { outcome, eventsPerExcursion }: Pilot): string | null {
@@ -294,14 +292,8 @@ function doubts(reading: Acceleration, rows: readonly Float64Array[], what: Obse
     list.push(`the effective sample size is ${Math.round(terms.effective)}, below ${Math.round(least)}`);
   if (terms.largest > ((LARGEST_SHARE * LEAST_EFFECTIVE) / least) * terms.sum)
     list.push(`one term makes up ${Math.round((100 * terms.largest) / terms.sum)} % of the downtime`);
-  const even = spread(
-    rows.filter((_, r) => r % 2 === 0),
-    what,
-  );
-  const odd = spread(
-    rows.filter((_, r) => r % 2 === 1),
-    what,
-  );
+  const half = (parity: number): Float64Array[] => rows.filter((_, r) => r % 2 === parity);
+  const [even, odd] = [spread(half(0), what), spread(half(1), what)];
   const apart = Math.abs(even.mean - odd.mean);
   const sigma = Math.sqrt(even.error * even.error + odd.error * odd.error);
   if (!(apart <= HALVES_SIGMAS * sigma))

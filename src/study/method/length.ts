@@ -1,8 +1,9 @@
 import { said } from "../../input/format/said.js";
 import { YEAR } from "../../input/units/time.js";
+import type { Table } from "../../metrics/sample.js";
 import type { Observation } from "../../solvers/simulation/observers/observation.js";
 import { mostEvents, type Pace } from "../../solvers/simulation/tooManyEvents.js";
-import type { TimeLimit } from "./ask.js";
+import type { Ask, TimeLimit } from "./ask.js";
 
 /** Fewer replications tell little of how much they differ: where the work allowed is over before, shorter ones are made. */
 const MANY = 20;
@@ -33,10 +34,7 @@ export class TooLong extends Error {
 /** Thrown out of an only one when the time is over. */
 export class OutOfTime extends Error {}
 
-interface Allowed extends TimeLimit {
-  readonly maxEvents: number;
-  readonly replications: number | "auto";
-}
+type Allowed = TimeLimit & Pick<Ask, "maxEvents" | "replications">;
 
 /**
  * Looks whether a first replication is short enough, by the activities or the time that many of them may take.
@@ -93,14 +91,9 @@ export function lengthOf(seen: Observation, asked: Observation): { readonly leng
   return seen.horizon < asked.horizon ? { length: seen.horizon } : {};
 }
 
-interface Seen {
-  readonly replications: number;
-  readonly observation: Observation;
-}
-
 /** What is said of replications that are not as many, or not as long, as they were asked to be. */
 export function lengthNotes(
-  { replications, observation: seen }: Seen,
+  { replications, observation: seen }: Pick<Table, "replications" | "observation">,
   asked: Observation,
   { replications: wanted }: Pick<Allowed, "replications">,
 ): string[] {

@@ -8,22 +8,14 @@ import { type Counted, estimateSampleCompliance, outageEvents, type Sample } fro
 import { Collected, Column, type Observation, UNSEEN_OUTAGE } from "../../solvers/simulation/observers/observation.js";
 import { mostEvents, type Pace } from "../../solvers/simulation/tooManyEvents.js";
 import type { Watch } from "../../solvers/simulation/watch.js";
-import { isOver, type Progress, type TimeLimit } from "./ask.js";
+import { type Ask, isOver, type Progress, type TimeLimit } from "./ask.js";
 import { OutOfTime, ofLength, paceOfFirst, paceOfOnlyOne, shorter, TooLong } from "./length.js";
 import { Rows } from "./rows.js";
 import { requireFeasibleLength, type Seen, Watched } from "./watched.js";
 
 /** How many replications, and when to stop. */
-export interface Plan extends TimeLimit {
+export interface Plan extends TimeLimit, Pick<Ask, "replications" | "length" | "precision" | "maxEvents" | "level"> {
   readonly seed: string;
-  /** A number, or "auto": until the unavailability is known to `precision`, or `maxEvents` have happened. */
-  readonly replications: number | "auto";
-  /** Seconds that each is seen, where that is not as asked of it. */
-  readonly length?: number | undefined;
-  /** Half-width of the 95 % interval of unavailability relative to it. */
-  readonly precision: number;
-  readonly maxEvents: number;
-  readonly level: number;
   /** True where the single years of each replication are read. */
   readonly byYear?: boolean;
   /** True where nobody reads durations: they are not collected. */

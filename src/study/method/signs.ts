@@ -3,7 +3,7 @@ import type { Model } from "../../kernel/model.js";
 import { masterKey } from "../../kernel/random/streams.js";
 import { effectiveEvents } from "../../kernel/statistics/events.js";
 import { outageEvents } from "../../metrics/sample.js";
-import { enumerate, TooManyStates } from "../../solvers/markov/stateSpace/enumerate.js";
+import { enumerate, orTooLarge } from "../../solvers/markov/stateSpace/enumerate.js";
 import { EFFORT, type Effort } from "../../solvers/rareEvent/accelerate.js";
 import { type Pilot, pilot } from "../../solvers/rareEvent/pilot.js";
 import type { Observation } from "../../solvers/simulation/observers/observation.js";
@@ -61,13 +61,10 @@ const arePhasesAccepted = ({ exact }: Ask): boolean => Object.keys(exact?.phases
 function chainOf(model: Model, ask: Ask, { remembering }: Pilot): Signs["chain"] {
   if (remembering > 0 && !arePhasesAccepted(ask)) return null;
   const { exact } = ask;
-  try {
+  return orTooLarge(() => {
     const { states, approximated } = enumerate(model, { maxStates: worthTrying(model, SMALL), ...exact });
     return { states, replacedLaws: approximated.length };
-  } catch (problem) {
-    if (problem instanceof TooManyStates) return null;
-    throw problem;
-  }
+  });
 }
 
 /** A short ordinary run: if it sees outages enough, nothing needs to be drawn more often, and that is soon known. */

@@ -1,4 +1,5 @@
 import { LANE } from "../../cluster/faultInjection/lanes.js";
+import { sumBy } from "../../kernel/collections.js";
 import type { Trajectory } from "../../solvers/simulation/drill/drill.js";
 
 /** What a lane finds for a while: from the levels of a drill. */
@@ -98,9 +99,7 @@ export function servedIn(trajectory: Trajectory, lanes: LanePlace, requests: Req
   let lost = 0;
   for (let lane = 0; lane < lanes.count; lane++)
     lost += follow(trajectory, lanes.first + LANE.length * lane, requests, stretches);
-  const sum = (of: (stretch: Stretch) => number) =>
-    stretches.reduce((total, stretch) => total + of(stretch) * (stretch.to - stretch.from), 0);
-  return { stretches, offered: sum(({ offered }) => offered), failed: lost + sum(({ failed }) => failed) };
+  return { stretches, offered: countRequests(stretches, "offered"), failed: lost + countRequests(stretches, "failed") };
 }
 
 /** The stretches of one lane; gives how many waiting requests lost their servers. */
@@ -122,3 +121,7 @@ function laneAt(row: Float64Array, at: number): Lane {
   const [reached = 0, servers = 0, speed = 0, delay = 0] = row.subarray(at, at + LANE.length);
   return { reached, servers, speed, delay };
 }
+
+/** Integrates a request rate over the stretches. */
+export const countRequests = (stretches: readonly Stretch[], rate: "offered" | "failed"): number =>
+  sumBy(stretches, (stretch) => stretch[rate] * (stretch.to - stretch.from));

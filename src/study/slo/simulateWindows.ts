@@ -11,13 +11,10 @@ import { handlersOf } from "../../solvers/simulation/watch.js";
 import { type WindowLimits, WindowWatch } from "../../solvers/simulation/windowWatch.js";
 import { type Ask, isOver } from "../method/ask.js";
 import { paceOfFirst, shorter, TooLong } from "../method/length.js";
+import type { Seen } from "../method/watched.js";
 
 /** A model with what is needed to simulate its steady state. */
-export interface Subject {
-  readonly model: Model;
-  readonly observation: Observation;
-  readonly seed: string;
-}
+export type Subject = Pick<Seen, "model" | "observation" | "seed">;
 
 /** How often something happened in the simulated windows. */
 export interface WindowCount {

@@ -1,6 +1,6 @@
 import { type Model, SERVICE_DOWN } from "../../kernel/model.js";
 import { type Chain, levelVector } from "../../solvers/markov/stateSpace/chain.js";
-import { enumerate, TooManyStates } from "../../solvers/markov/stateSpace/enumerate.js";
+import { enumerate, orTooLarge } from "../../solvers/markov/stateSpace/enumerate.js";
 import { steadyState } from "../../solvers/markov/steadyState/steadyState.js";
 import { occupation } from "../../solvers/markov/transient/occupation.js";
 import { worthTrying } from "../method/wide.js";
@@ -14,13 +14,10 @@ export interface SolvedChain {
 /** Solves a model of one service. Returns null for a larger chain, and for several services, which a chain does not tell apart. */
 export function solveSmallChain(model: Model, maxStates: number): SolvedChain | null {
   if (model.services.count > 1) return null;
-  try {
+  return orTooLarge(() => {
     const chain = enumerate(model, { maxStates: worthTrying(model, maxStates) });
     return { chain, pi: steadyState(chain) };
-  } catch (problem) {
-    if (problem instanceof TooManyStates) return null;
-    throw problem;
-  }
+  });
 }
 
 /** The work grows with the cube of the states. */

@@ -1,18 +1,14 @@
 import type { Standing } from "../../cluster/stack/dependencies.js";
-import { sumBy } from "../../kernel/collections.js";
+import { sum, sumBy } from "../../kernel/collections.js";
 import type { Diagram, Statement } from "../../kernel/decisionDiagram/diagram.js";
 import { atMostAll, exactly, times } from "../../kernel/statistics/estimates.js";
+import type { Figures } from "../../metrics/figures.js";
 import type { Estimate } from "../../results/result.js";
 import type { StackSpec } from "../../scenario/scenario.js";
 import { type Cause, structureOf } from "./structure.js";
 
 /** What is known of a service by itself, whatever it depends on. */
-export interface OwnFigures {
-  readonly unavailability: Estimate;
-  readonly outagesPerYear: Estimate;
-  /** Share of time up with less than the demand. */
-  readonly degraded: Estimate;
-}
+export type OwnFigures = Pick<Figures, "unavailability" | "outagesPerYear" | "degraded">;
 
 /** Something that is so or not at a moment: how probable, and how often a year it begins. */
 interface Event {
@@ -122,13 +118,7 @@ export class Combination {
     }
     // Σⱼ fⱼ ∂²U/∂uᵢ∂uⱼ is also how the slope of event i changes when all chances move along f.
     const often = sumBy(events, ({ perYear }) => middle(perYear));
-    const step =
-      (STEP *
-        Math.min(
-          1,
-          chances.reduce((sum, chance) => sum + chance),
-        )) /
-      often;
+    const step = (STEP * Math.min(1, sum(chances))) / often;
     if (often === 0 || step === 0) return () => 0;
     const moved = diagram.importance(
       of,

@@ -1,9 +1,9 @@
-import { getOrCompute } from "../../kernel/remembered.js";
+import { remembered } from "../../kernel/remembered.js";
 import { faultsOf } from "../../metrics/insight.js";
 import type { Insight } from "../../results/result.js";
 import type { SinglePoint } from "../../results/stack.js";
 import type { Scenario } from "../../scenario/scenario.js";
-import { enumerate, TooManyStates } from "../../solvers/markov/stateSpace/enumerate.js";
+import { enumerate, orTooLarge } from "../../solvers/markov/stateSpace/enumerate.js";
 import type { Question } from "../answer.js";
 import type { Combination } from "./combination.js";
 import { domainsOf, type StackQuestion, withoutStrikes } from "./stackQuestion.js";
@@ -22,9 +22,7 @@ export function singlePointsOf(
 ): { readonly found: SinglePoint[]; readonly untold: string[] } {
   const { members } = question.stack;
   const known = new Map<number, Alone>();
-  const aloneIn = (service: number): Alone => {
-    return getOrCompute(known, service, () => aloneOf(question, service));
-  };
+  const aloneIn = remembered((service: number) => aloneOf(question, service), known);
   const takesAll = (services: readonly number[]) => together.followsFrom(together.whole.down, services);
   const found: SinglePoint[] = [];
   for (const [service, { name, own }] of members.entries()) {
@@ -73,11 +71,8 @@ const MOST_STATES = 20_000;
 function lastingFaults({ scenario, design: { model } }: Question): string[] | null {
   const isLasting = ({ faults, outage }: Insight["cutSets"][number]) => faults.length === 1 && outage === "lasting";
   const restarted = restartedInPlace(scenario);
-  try {
+  return orTooLarge(() => {
     const sets = faultsOf(model, enumerate(model, { maxStates: MOST_STATES, oneFault: true }));
     return sets.filter(isLasting).flatMap(({ faults }) => faults.filter((fault) => !restarted.includes(fault)));
-  } catch (problem) {
-    if (problem instanceof TooManyStates) return null;
-    throw problem;
-  }
+  });
 }

@@ -4,7 +4,7 @@ import type { DomainSpec } from "../../cluster/site/sitesSpec.js";
 import { externalModel } from "../../cluster/stack/external.js";
 import type { DomainOfService } from "../../cluster/stack/sharedDomains.js";
 import { type StackModel, stackModel } from "../../cluster/stack/stackModel.js";
-import { getOrCompute } from "../../kernel/remembered.js";
+import { getOrCompute, remembered } from "../../kernel/remembered.js";
 import { withRecipe } from "../../kernel/tasks/recipes.js";
 import type { Scenario, StackSpec } from "../../scenario/scenario.js";
 import { designOf, type Question } from "../answer.js";
@@ -46,13 +46,8 @@ export const modelOf = withRecipe(
 
 type Domains = ReadonlyMap<string, readonly DomainOfService[]>;
 
-/** They are asked for once for each service. */
-const domains = new WeakMap<StackQuestion, Domains>();
-
 /** The failure domains of the stack that fail, by name, and the services that are in each. */
-export function domainsOf(question: StackQuestion): Domains {
-  return getOrCompute(domains, question, domainsIn);
-}
+export const domainsOf: (question: StackQuestion) => Domains = remembered(domainsIn, new WeakMap());
 
 function domainsIn({ stack, clusters }: StackQuestion): Domains {
   const known = new Map<string, DomainOfService[]>();

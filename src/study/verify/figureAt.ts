@@ -1,15 +1,11 @@
 import { nearest } from "../../input/diagnostics/nearest.js";
 import { MOST_PROBLEMS } from "../../input/diagnostics/problem.js";
+import { remembered } from "../../kernel/remembered.js";
+import type { Estimate } from "../../kernel/statistics/estimates.js";
 
 /** What stands at a path of a result. */
 export type Found =
-  | {
-      readonly is: "estimate";
-      readonly mean: number | null;
-      readonly low: number;
-      readonly high: number;
-      readonly level: number;
-    }
+  | ({ readonly is: "estimate" } & Estimate)
   | { readonly is: "number"; readonly mean: number }
   | { readonly is: "word"; readonly word: string }
   | { readonly is: "block"; readonly keys: readonly string[] }
@@ -20,16 +16,12 @@ export type Found =
 
 /** Looks up many figures of a result, each once. Advice takes long to find and to read: only the first unknown ones get it. */
 export function figuresOf(result: object): (path: string) => Found {
-  const known = new Map<string, Found>();
   let unknowns = 0;
-  return (path) => {
-    let figure = known.get(path);
-    if (figure) return figure;
-    figure = figureAt(result, path, unknowns < MOST_PROBLEMS);
+  return remembered((path: string) => {
+    const figure = figureAt(result, path, unknowns < MOST_PROBLEMS);
     if (figure.is === "unknown") unknowns++;
-    known.set(path, figure);
     return figure;
-  };
+  });
 }
 
 /** Looks up a figure by its path in `--json`: `mission.downtime`, `warnings.0.code`. */
@@ -54,11 +46,11 @@ function found(value: unknown): Found {
 }
 
 /** No value, and anything is possible: every figure would pass. */
-function saysNothing({ mean, low, high }: { mean: number | null; low: number; high: number }): boolean {
+function saysNothing({ mean, low, high }: Estimate): boolean {
   return mean === null && low <= 0 && high === Number.POSITIVE_INFINITY;
 }
 
-function isEstimate(value: object): value is { mean: number | null; low: number; high: number; level: number } {
+function isEstimate(value: object): value is Estimate {
   const { mean, low, high, level } = value as Record<string, unknown>;
   return [low, high, level].every((part) => typeof part === "number") && (mean === null || typeof mean === "number");
 }

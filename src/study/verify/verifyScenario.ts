@@ -5,7 +5,7 @@ import type { StackResult } from "../../results/stack.js";
 import type { Check } from "../../results/verify.js";
 import type { ExperimentAsked } from "../../scenario/drill/experiment.js";
 import type { Drill, Scenario } from "../../scenario/scenario.js";
-import { TooManyStates } from "../../solvers/markov/stateSpace/enumerate.js";
+import { orTooLarge } from "../../solvers/markov/stateSpace/enumerate.js";
 import { answer } from "../answer.js";
 import { playDrill } from "../drill/drill.js";
 import { playExperiment } from "../drill/experiment.js";
@@ -55,15 +55,6 @@ function held(
     ...checkExpectations(expect, exact, first ?? null, exact !== null && approximates(exact.notes)),
     ...others.flatMap((simulated) => checkExpectations(expect, null, simulated)),
   ];
-}
-
-function orTooLarge<Of>(solve: () => Of): Of | null {
-  try {
-    return solve();
-  } catch (error) {
-    if (error instanceof TooManyStates) return null;
-    throw error;
-  }
 }
 
 /** The same for an experiment on the scenario's own cluster. */

@@ -9,12 +9,10 @@ import type { ServiceHours } from "../../objectives/availability.js";
 import type { Estimate } from "../../results/result.js";
 import type { Scenario } from "../../scenario/scenario.js";
 import type { Account, Sums } from "../../solvers/simulation/observers/account.js";
+import { shareOfWeek } from "../history/serviceClock.js";
 
 /** Where the week of a simulation begins: on Monday, when those who repair come to work. */
 const BEGINS = START_OF_WORKDAY * 3600;
-
-/** The share of all time that they are. */
-const partOfAllTime = ({ hours, days }: ServiceHours): number => (lengthOf(hours) * days) / WEEK;
 
 /** Seconds of service hours up to a moment, of the week before the first one on: what lies between two moments is the difference. */
 export function servedUntil({ hours, days }: ServiceHours, time: number): number {
@@ -32,7 +30,7 @@ export function servedUntil({ hours, days }: ServiceHours, time: number): number
 export function downInHours(asked: ServiceHours): Account {
   let row: Float64Array = new Float64Array(0);
   let [at, start, end] = [0, 0, 0];
-  const part = partOfAllTime(asked);
+  const part = shareOfWeek(asked);
   const down = ({ column, horizon, level }: Sums): Interval => shareOfTime(column(0), horizon * part, level);
   return {
     width: 1,
@@ -58,7 +56,7 @@ export function downInHours(asked: ServiceHours): Account {
  * from the downtime of all hours, however that was found.
  */
 export function atAnyHour(asked: ServiceHours, down: Estimate): Readonly<Record<string, Estimate>> {
-  return { availabilityInHours: complement(down), downtimeInHours: times(down, YEAR * partOfAllTime(asked)) };
+  return { availabilityInHours: complement(down), downtimeInHours: times(down, YEAR * shareOfWeek(asked)) };
 }
 
 /** Does it matter to somebody who repairs what hour it is? */

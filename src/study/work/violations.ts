@@ -2,7 +2,7 @@ import { YEAR } from "../../input/units/time.js";
 import { exp } from "../../kernel/math/maths.js";
 import { times } from "../../kernel/statistics/estimates.js";
 import type { Interval } from "../../kernel/statistics/interval.js";
-import { positiveTotalInterval } from "../../kernel/statistics/means/positiveTotal.js";
+import { estimateEventRate } from "../../kernel/statistics/means/positiveTotal.js";
 import { clopperPearson } from "../../kernel/statistics/shares/clopperPearson.js";
 import { compensatedSum } from "../../kernel/statistics/sum.js";
 import type { Sums } from "../../solvers/simulation/observers/account.js";
@@ -28,8 +28,7 @@ export class Violations {
 
 /** How many a year, from counts by replication. */
 export function perYear(counts: Float64Array, { horizon, level }: Sums): Interval {
-  const count = compensatedSum(counts);
-  return times(positiveTotalInterval(counts, horizon, { count, sum: count, sumOfSquares: count }, level, 1), YEAR);
+  return times(estimateEventRate(counts, horizon, level), YEAR);
 }
 
 /** The probability of a year without any; where no whole year was seen, as if they came one by one. */

@@ -69,7 +69,7 @@ test("a flag given twice is not taken silently, but for those that are lists", (
 
 describe("--set without a platform to set it of", () => {
   const said = (text: string, overrides: Record<string, string>) => {
-    const read = readScenario(text, "s.yaml", catalogue, overrides, { "n+1": 6 });
+    const read = readScenario(text, "s.yaml", catalogue, overrides);
     return "problems" in read ? read.problems.map(formatProblem) : [];
   };
   const setting = { "platform.settings.heartbeat": "200ms" };

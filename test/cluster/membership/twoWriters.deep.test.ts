@@ -7,7 +7,7 @@ import { masterKey } from "../../../src/kernel/random/streams.js";
 import { exactFigures } from "../../../src/metrics/exact.js";
 import { readScenario } from "../../../src/scenario/readScenario.js";
 import { Simulation } from "../../../src/solvers/simulation/simulation.js";
-import { architectures, catalogue } from "../../scenario/catalogue.js";
+import { catalogue } from "../../scenario/catalogue.js";
 import { type Draft, drafts, scenarioOf, specOf } from "./plants.js";
 
 const EVENTS = 40;
@@ -70,8 +70,7 @@ describe("two writers", () => {
 
   it("a counterexample is printed as a scenario that can be read", () => {
     for (const draft of fc.sample(drafts, { seed: 3, numRuns: 30 })) {
-      const names = { ...architectures, "active-active": 2, quorum: 3 };
-      const read = readScenario(scenarioOf(draft), "counterexample.yaml", catalogue, {}, names);
+      const read = readScenario(scenarioOf(draft), "counterexample.yaml", catalogue);
       expect("problems" in read ? read.problems : []).toEqual([]);
     }
   });

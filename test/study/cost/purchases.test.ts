@@ -7,7 +7,7 @@ import { answer, designOf } from "../../../src/study/answer.js";
 import { asOftenAsItTakes, purchaseOf } from "../../../src/study/compare/purchases.js";
 import { forSameWork } from "../../../src/study/compare/sameWork.js";
 import { DEFAULT_ASK } from "../../../src/study/method/ask.js";
-import { architectures, catalogue, scenario } from "../../scenario/catalogue.js";
+import { catalogue, scenario } from "../../scenario/catalogue.js";
 
 const EXACT = { ...DEFAULT_ASK, method: "exact" as const };
 
@@ -78,7 +78,7 @@ describe("copies that share nothing", () => {
 
 describe("the same work for each", () => {
   const asking = (base: string) => (overrides: Readonly<Record<string, string>>) => {
-    const read = readScenario(base, "x.yaml", catalogue, overrides, architectures);
+    const read = readScenario(base, "x.yaml", catalogue, overrides);
     if ("problems" in read) return read;
     const fitted = designOf(read.scenario);
     if ("design" in fitted) return fitted;
@@ -119,7 +119,7 @@ describe("the same work for each", () => {
     ]);
   });
   it("without a number of nodes each has its own", () => {
-    expect(field("single,n+1")).toEqual(["1 × single of 1 for 1 of 1", "1 × n+1 of 2 for 1 of 1"]);
+    expect(field("single,n+1")).toEqual(["5 × single of 1 for 5 of 5", "1 × n+1 of 6 for 5 of 5"]);
   });
   it("a stated demand is that of one service; nodes that share one carry that of all", () => {
     const base = "service: {demand: 800/s, capacityPerNode: 1000/s}";

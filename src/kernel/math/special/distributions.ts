@@ -123,20 +123,25 @@ function gammaTails(a: number, x: number): Tails {
     const p = Math.min(1, (weight / a) * sum);
     return { p, q: 1 - p, weight };
   }
-  let b = x + 1 - a;
-  let c = Infinity;
-  let d = 1 / b;
-  let fraction = d;
-  for (let n = 1, step = 0; Math.abs(step - 1) > 2e-16 && n < 1e6; n++) {
-    const numerator = -n * (n - a);
-    b += 2;
-    d = 1 / (numerator * d + b);
-    c = b + numerator / c;
-    step = c * d;
-    fraction *= step;
-  }
-  const q = Math.min(1, weight * fraction);
+  const q = Math.min(1, weight * tailFraction(a, x));
   return { p: 1 - q, q, weight };
+}
+
+/** 1/(x+1−a− 1(1−a)/(x+3−a− 2(2−a)/(x+5−a− …))) by Lentz's method, for x ≥ a + 1. */
+export function tailFraction(a: number, x: number): number {
+  let b = x + 1 - a;
+  let c = Number.POSITIVE_INFINITY;
+  let d = 1 / b;
+  let value = d;
+  for (let n = 1, factor = 0; Math.abs(factor - 1) > 2e-16 && n < 1e6; n++) {
+    const numerator = n * (a - n);
+    b += 2;
+    d = 1 / (b + numerator * d);
+    c = b + numerator / c;
+    factor = c * d;
+    value *= factor;
+  }
+  return value;
 }
 
 /** P(a, x), the regularised lower incomplete gamma function; a > 0, x >= 0. */

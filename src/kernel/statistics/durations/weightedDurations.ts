@@ -1,3 +1,4 @@
+import { highWord } from "../../portable.js";
 import type { Interval } from "../interval.js";
 import { ratioInterval } from "../means/ratio.js";
 import { isSame } from "./bins.js";
@@ -11,11 +12,6 @@ interface Sorted {
   readonly bins: readonly number[];
   readonly sizes: Float64Array;
 }
-
-const bits = new Float64Array(1);
-const words = new Uint32Array(bits.buffer);
-bits[0] = 1;
-const HIGH_WORD = words[1] !== 0 ? 1 : 0;
 
 /**
  * Durations in seconds with weights, from which quantiles of the weighted distribution are read: the share of the weight that
@@ -43,8 +39,7 @@ export class WeightedDurations {
   add(seconds: number, weight: number, replication: number): void {
     if (!(seconds >= 0)) throw new RangeError(`a duration is zero or more, not ${seconds}`);
     if (!(weight >= 0)) throw new RangeError(`a weight is zero or more, not ${weight}`);
-    bits[0] = seconds + 0;
-    const bin = this.binOf(words[HIGH_WORD] >>> 12);
+    const bin = this.binOf(highWord(seconds + 0) >>> 12);
     if (isSame(seconds, this.least[bin])) this.atLeast[bin] += weight;
     else if (seconds < this.least[bin]) this.atLeast[bin] = 0;
     if (seconds < this.least[bin]) this.least[bin] = seconds;

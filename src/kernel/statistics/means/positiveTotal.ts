@@ -120,3 +120,9 @@ function factors(events: Events, level: number): { below: number; above: number 
     above: exp(Math.sqrt(more * more + sized * sized)),
   };
 }
+
+/** The rate of events per second, from their count in each replication of `exposure` seconds. */
+export function estimateEventRate(counts: Float64Array, exposure: number, level: number): Interval {
+  const count = compensatedSum(counts);
+  return positiveTotalInterval(counts, exposure, { count, sum: count, sumOfSquares: count }, level, 1);
+}

@@ -148,3 +148,16 @@ export function reversed({ states, firstEdge, target, rate }: Transitions): Tran
   }
   return { states, firstEdge: first, target: source, rate: reverse };
 }
+
+/** For each state in `from`, the total rate of its transitions into states where `level` is positive. */
+export function rateOut(
+  { firstEdge, target, rate }: Transitions,
+  from: readonly number[],
+  level: Float64Array,
+): Float64Array {
+  return Float64Array.from(from, (s) => {
+    let sum = 0;
+    for (let e = firstEdge[s]!; e < firstEdge[s + 1]!; e++) if (level[target[e]!]! > 0) sum += rate[e]!;
+    return sum;
+  });
+}

@@ -334,3 +334,13 @@ class Explorer<W extends World> {
     this.levels.set(seen, at);
   }
 }
+
+/** Returns the result of `solve`, or null if the Markov chain has too many states. */
+export function orTooLarge<Result>(solve: () => Result): Result | null {
+  try {
+    return solve();
+  } catch (error) {
+    if (error instanceof TooManyStates) return null;
+    throw error;
+  }
+}

@@ -37,7 +37,7 @@ function eliminate(rates: Float64Array[], k: number): void {
   }
 }
 
-function denseRates({ states, firstEdge, target, rate }: Transitions): Float64Array[] {
+export function denseRates({ states, firstEdge, target, rate }: Transitions): Float64Array[] {
   return Array.from({ length: states }, (_, s) => {
     const row = new Float64Array(states);
     for (let e = firstEdge[s]!; e < firstEdge[s + 1]!; e++) row[target[e]!]! += rate[e]!;

@@ -1,3 +1,4 @@
+import { getOrCompute } from "../../../kernel/remembered.js";
 import type { Transitions } from "../stateSpace/chain.js";
 
 /**
@@ -10,9 +11,7 @@ export function recurrentStates(chain: Transitions): number[] {
   const closed = new Map<number, number[]>();
   for (let s = 0; s < chain.states; s++) {
     if (component[s]! < 0) continue;
-    const list = closed.get(component[s]!);
-    if (list) list.push(s);
-    else closed.set(component[s]!, [s]);
+    getOrCompute(closed, component[s]!, () => []).push(s);
   }
   for (let s = 0; s < chain.states; s++) {
     if (component[s]! < 0) continue;

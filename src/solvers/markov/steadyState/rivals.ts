@@ -1,6 +1,7 @@
 import type { Law } from "../../../kernel/distributions/law.js";
 import { exp, log } from "../../../kernel/math/maths.js";
 import { secondOrder } from "../../../kernel/math/transform.js";
+import { remembered } from "../../../kernel/remembered.js";
 import { type Chain, leavingRates } from "../stateSpace/chain.js";
 import { excessOf } from "./elasticity.js";
 import { longRunMean } from "./steadyState.js";
@@ -42,14 +43,11 @@ const APART = 8;
 
 /** By what share more than its mean is left of a law on average, when something that comes at a rate is there before its end. */
 function longerLeft(law: Law): (rate: number) => number {
-  const known = new Map<number, number>();
-  return (rate) => {
-    const power = Math.round(APART * log(rate));
+  const longer = remembered((power: number) => {
     const about = exp(power / APART);
-    const longer = known.get(power) ?? (secondOrder(law, about) * (1 + about * law.mean)) / (law.mean * law.mean) - 1;
-    known.set(power, longer);
-    return longer;
-  };
+    return (secondOrder(law, about) * (1 + about * law.mean)) / (law.mean * law.mean) - 1;
+  });
+  return (rate) => longer(Math.round(APART * log(rate)));
 }
 
 /** How often a fault strikes while a law runs, and what the level earns more a second as the law is not exponential. */

@@ -31,10 +31,12 @@ export function bySweeps(chain: Transitions): Float64Array | null {
 }
 
 /** One pass over all states, the first of them last: all flow came from it. Returns the largest relative change. */
-function sweep(
+export function sweep(
   { states, firstEdge, target: source, rate }: Transitions,
   leaving: Float64Array,
   pi: Float64Array,
+  /** The decay rate of a quasi-stationary distribution; 0 for a stationary one. */
+  decayRate = 0,
 ): number {
   let largest = 0;
   let total = 0;
@@ -42,7 +44,7 @@ function sweep(
     const s = i === states ? 0 : i;
     let flow = 0;
     for (let e = firstEdge[s]!; e < firstEdge[s + 1]!; e++) flow += pi[source[e]!]! * rate[e]!;
-    const now = flow / leaving[s]!;
+    const now = flow / (leaving[s]! - decayRate);
     const change = Math.abs(now - pi[s]!);
     if (change > largest * now) largest = change / now;
     pi[s] = now;

@@ -13,10 +13,3 @@ export interface Elapsed {
  * nine digits of every gain, however small.
  */
 export type Elapse = (chain: Transitions, time: number, rewards: readonly Float64Array[]) => Elapsed | null;
-
-/** Σ aₛ bₛ over the states of b. */
-export function dot(a: Float64Array, b: Float64Array): number {
-  let sum = 0;
-  for (let s = 0; s < b.length; s++) sum += a[s]! * b[s]!;
-  return sum;
-}

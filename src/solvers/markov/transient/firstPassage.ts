@@ -1,5 +1,5 @@
 import { DOWN } from "../../../kernel/model.js";
-import { type Chain, levelVector, type Transitions, within } from "../stateSpace/chain.js";
+import { type Chain, levelVector, rateOut, type Transitions, within } from "../stateSpace/chain.js";
 import { longRunMean, steadyState } from "../steadyState/steadyState.js";
 
 /**
@@ -12,16 +12,8 @@ export function meanTimeToFirstOutage(chain: Chain, level = DOWN): number {
   const down = levelVector(chain, level);
   if (down[0]! > 0) return 0;
   const up = [...down.keys()].filter((s) => down[s] === 0);
-  const outage = Float64Array.from(up, (s) => rateInto(chain, s, down));
+  const outage = rateOut(chain, up, down);
   return 1 / longRunMean(steadyState(begunAnew(chain, up, outage)), outage);
-}
-
-function rateInto(chain: Chain, state: number, down: Float64Array): number {
-  let sum = 0;
-  for (let e = chain.firstEdge[state]!; e < chain.firstEdge[state + 1]!; e++) {
-    if (down[chain.target[e]!]! > 0) sum += chain.rate[e]!;
-  }
-  return sum;
 }
 
 /** The states that are up, with a way back to the first of them for every outage. */

@@ -1,6 +1,7 @@
 import { pow } from "../../../kernel/math/maths.js";
 import { leavingRates, type Transitions } from "../stateSpace/chain.js";
-import { dot, type Elapsed } from "./elapsed.js";
+import { weighted } from "../steadyState/steadyState.js";
+import type { Elapsed } from "./elapsed.js";
 import { ImplicitEuler } from "./implicitEuler.js";
 import { jumpRate } from "./jumps.js";
 import { byUniformization } from "./uniformization.js";
@@ -120,7 +121,7 @@ class Path {
     const chances = row.subarray(0, chain.states);
     for (let part = 0; part < parts; part++) {
       if (euler.work > MOST_WORK || !euler.advance(chances, step / parts)) return null;
-      for (const [r, reward] of rewards.entries()) row[chain.states + r]! += (step / parts) * dot(chances, reward);
+      for (const [r, reward] of rewards.entries()) row[chain.states + r]! += (step / parts) * weighted(chances, reward);
     }
     return row;
   }

@@ -1,5 +1,5 @@
 import { reversed, type Transitions } from "../stateSpace/chain.js";
-import { Shrinking } from "../steadyState/sweeps.js";
+import { Shrinking, sweep } from "../steadyState/sweeps.js";
 
 const MOST_SWEEPS = 2_000;
 /** Closer to the rate at which a state is left, the difference has lost too many digits. */
@@ -31,22 +31,4 @@ export function lastingShares(chain: Transitions, leaving: Float64Array, out: Fl
     ending = Math.min(now, most);
   }
   return null;
-}
-
-/** One pass over all states, the first last; returns the largest relative change. */
-function sweep(into: Transitions, leaving: Float64Array, shares: Float64Array, ending: number): number {
-  const { states, firstEdge, target: source, rate } = into;
-  let [largest, total] = [0, 0];
-  for (let i = 1; i <= states; i++) {
-    const s = i === states ? 0 : i;
-    let flow = 0;
-    for (let e = firstEdge[s]!; e < firstEdge[s + 1]!; e++) flow += shares[source[e]!]! * rate[e]!;
-    const now = flow / (leaving[s]! - ending);
-    const change = Math.abs(now - shares[s]!);
-    if (change > largest * now) largest = change / now;
-    shares[s] = now;
-    total += now;
-  }
-  for (let s = 0; s < states; s++) shares[s]! /= total;
-  return largest;
 }

@@ -1,8 +1,7 @@
 import { invertLaplace } from "../../../kernel/math/invertLaplace.js";
-import { type Chain, type Transitions, within } from "../stateSpace/chain.js";
+import { type Chain, rateOut, type Transitions, within } from "../stateSpace/chain.js";
 import { recurrentStates } from "../steadyState/recurrent.js";
 import { longRunMean, weighted } from "../steadyState/steadyState.js";
-import { zeros } from "./complexMatrix.js";
 import { lossOverTime } from "./lossOverTime.js";
 
 /** How much of a level there is in a stretch of time that begins at any moment of the long run. */
@@ -81,11 +80,7 @@ function expectedLoss(
 /** Probability that the level is not met at all: by what is met where that is little, else by what is left. */
 function withoutAny(chain: Transitions, start: Float64Array, level: Float64Array, time: number): number {
   const without = [...level.keys()].filter((s) => level[s] === 0);
-  const loss = zeros(without.length);
-  for (const [i, s] of without.entries()) {
-    for (let e = chain.firstEdge[s]!; e < chain.firstEdge[s + 1]!; e++)
-      if (level[chain.target[e]!]! > 0) loss.re[i]! += chain.rate[e]!;
-  }
+  const loss = { re: rateOut(chain, without, level), im: new Float64Array(without.length) };
   const begun = Float64Array.from(without, (s) => start[s]!);
   const { lost, left } = lossOverTime(within(chain, without), loss, time);
   const begins = start.reduce((sum, share, s) => (level[s]! > 0 ? sum + share : sum), 0);

@@ -1,5 +1,5 @@
 import { expm1, log1p } from "../../../kernel/math/maths.js";
-import { leavingRates, only, type Transitions, within } from "../stateSpace/chain.js";
+import { leavingRates, only, rateOut, type Transitions, within } from "../stateSpace/chain.js";
 import { components } from "../steadyState/recurrent.js";
 import { longRunMean } from "../steadyState/steadyState.js";
 import { untilReturn } from "../steadyState/untilReturn.js";
@@ -56,15 +56,6 @@ export function chanceOnceSettled(chain: Transitions, level: Float64Array, time:
   const lasted = untilReturn(among, new Float64Array(kept.length).fill(1), slower);
   if (!met || !lasted) return null;
   return -expm1(-ending * time - log1p(ending * longRunMean(shares, lasted) - longRunMean(shares, met)));
-}
-
-/** From each of some states, the rate of meeting a level. */
-function rateOut({ firstEdge, target, rate }: Transitions, from: readonly number[], level: Float64Array): Float64Array {
-  return Float64Array.from(from, (s) => {
-    let sum = 0;
-    for (let e = firstEdge[s]!; e < firstEdge[s + 1]!; e++) if (level[target[e]!]! > 0) sum += rate[e]!;
-    return sum;
-  });
 }
 
 /** Steps in which a time is looked at, and how many of them are made. */

@@ -1,5 +1,7 @@
 import { reversed, type Transitions } from "../stateSpace/chain.js";
-import { dot, type Elapsed } from "./elapsed.js";
+import { denseRates } from "../steadyState/elimination.js";
+import { weighted } from "../steadyState/steadyState.js";
+import type { Elapsed } from "./elapsed.js";
 import { type Jumps, jump, jumpsOf, normalised, poisson } from "./jumps.js";
 
 /**
@@ -13,7 +15,7 @@ export function bySquaring(chain: Transitions, time: number, rewards: readonly F
   let { matrix, gained } = oneStep(chain, jumps, halved(time, doublings), rewards);
   let chances = matrix[0]!;
   for (let left = doublings; left > 0; left--) {
-    gained = gained.map((sofar) => Float64Array.from(sofar, (x, s) => x + dot(matrix[s]!, sofar)));
+    gained = gained.map((sofar) => Float64Array.from(sofar, (x, s) => x + weighted(matrix[s]!, sofar)));
     if (left > 1) matrix = matrix.map((row) => normalised(product(row, matrix)));
     else chances = normalised(product(matrix[0]!, matrix));
   }
@@ -45,19 +47,16 @@ function oneStep(chain: Transitions, jumps: Jumps, time: number, rewards: readon
     addScaled(matrix, power, at[k]!);
     for (const [r, gain] of gained.entries()) {
       for (let s = 0; s < n; s++) gain[s]! += (above[k]! / jumps.rate) * seen[r]![s]!;
-      seen[r] = Float64Array.from(once, (row) => dot(row, seen[r]!));
+      seen[r] = Float64Array.from(once, (row) => weighted(row, seen[r]!));
     }
     power = power.map((row) => jump(into, jumps.staying, row));
   }
   return { matrix, gained };
 }
 
-function jumpMatrix({ states, firstEdge, target }: Transitions, { staying, taking }: Jumps): Float64Array[] {
-  const rows = zeros(states);
-  for (let s = 0; s < states; s++) {
-    rows[s]![s]! += staying[s]!;
-    for (let e = firstEdge[s]!; e < firstEdge[s + 1]!; e++) rows[s]![target[e]!]! += taking[e]!;
-  }
+function jumpMatrix(chain: Transitions, { staying, taking }: Jumps): Float64Array[] {
+  const rows = denseRates({ ...chain, rate: taking });
+  for (const [s, row] of rows.entries()) row[s]! += staying[s]!;
   return rows;
 }
 

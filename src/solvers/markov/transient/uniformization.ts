@@ -1,5 +1,6 @@
 import { reversed, type Transitions } from "../stateSpace/chain.js";
-import { dot, type Elapsed } from "./elapsed.js";
+import { weighted } from "../steadyState/steadyState.js";
+import type { Elapsed } from "./elapsed.js";
 import { jump, jumpsOf, normalised, poisson } from "./jumps.js";
 
 /** Jumps taken together: the more, the fewer are looked at in vain; e⁻⁵¹² is not yet too small. */
@@ -20,7 +21,7 @@ export function byUniformization(chain: Transitions, time: number, rewards: read
     for (const [k, share] of at.entries()) {
       if (k > 0) jumped = jump(into, staying, jumped);
       for (let s = 0; s < next.length; s++) next[s]! += share * jumped[s]!;
-      for (const [r, reward] of rewards.entries()) gained[r]! += (above[k]! / rate) * dot(jumped, reward);
+      for (const [r, reward] of rewards.entries()) gained[r]! += (above[k]! / rate) * weighted(jumped, reward);
     }
     now = normalised(next);
   }

@@ -3,10 +3,9 @@ import { DAY } from "../../../input/units/time.js";
 import { DOWN, type Model } from "../../../kernel/model.js";
 import { complement, exactly, times } from "../../../kernel/statistics/estimates.js";
 import type { Interval } from "../../../kernel/statistics/interval.js";
-import { positiveTotalInterval } from "../../../kernel/statistics/means/positiveTotal.js";
+import { estimateEventRate } from "../../../kernel/statistics/means/positiveTotal.js";
 import { ratioInterval } from "../../../kernel/statistics/means/ratio.js";
 import { shareOfTime } from "../../../kernel/statistics/shares/shareOfTime.js";
-import { compensatedSum } from "../../../kernel/statistics/sum.js";
 import { interruptionRate } from "../../../solvers/markov/steadyState/interruptionRate.js";
 import type { Account, Sums } from "../../../solvers/simulation/observers/account.js";
 import { type Checkpoints, checkpointsIn, daly, optimum, savedPerRun, workIn, young } from "./checkpoints.js";
@@ -155,12 +154,8 @@ const spent: Account["figures"] = {
   effectiveTime: effective,
   checkpointTime: (sums) => share(sums.column(WRITING), sums),
   lostTime: (sums) => share(sums.column(LOST), sums),
-  interruptionsPerDay: (sums) => {
-    const counts = sums.column(INTERRUPTIONS);
-    const count = compensatedSum(counts);
-    const events = { count, sum: count, sumOfSquares: count };
-    return times(positiveTotalInterval(counts, sums.horizon, events, sums.level, 1), DAY);
-  },
+  interruptionsPerDay: ({ column, horizon, level }) =>
+    times(estimateEventRate(column(INTERRUPTIONS), horizon, level), DAY),
   betweenInterruptions: (sums) => ratioInterval(sums.column(RUNNING), sums.column(INTERRUPTIONS), sums.level),
   lostPerInterruption: (sums) => ratioInterval(sums.column(LOST), sums.column(INTERRUPTIONS), sums.level),
 };
