@@ -1,4 +1,4 @@
-// Prints "N passed, N failed, N skipped" from Vitest's JSON report. Exits with 1 if a test failed or none passed.
+// Prints "N passed, N failed, N skipped" from Vitest's JSON reports. Exits with 1 if a test failed or none passed.
 import { existsSync, readFileSync } from "node:fs";
 
 /** Counts the tests of a report. A missing or empty report counts as one failure, as does each file that failed outside its tests. */
@@ -18,6 +18,9 @@ function countTests(report) {
   };
 }
 
-const { passed, failed, skipped } = countTests(process.argv[2]);
+const counts = process.argv.slice(2).map(countTests);
+const [passed, failed, skipped] = ["passed", "failed", "skipped"].map((outcome) =>
+  counts.reduce((total, count) => total + count[outcome], 0),
+);
 console.log(`${passed} passed, ${failed} failed, ${skipped} skipped`);
 process.exit(failed > 0 ? 1 : 0);
