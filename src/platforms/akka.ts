@@ -5,6 +5,7 @@ import { block, duration, positive } from "../input/document/fields.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { platform } from "./platform.js";
+import { NODE_FAULTS } from "./protocol.js";
 import { anyDisk } from "./shared/incident/disk.js";
 import { inSteps, type Step, silence } from "./shared/incident/steps.js";
 import { cut, rulesFrom } from "./shared/settings/settingRule.js";
@@ -48,7 +49,7 @@ export const akka = platform({
     usesTime("deviation", cut(1000), "it counts in whole milliseconds"),
     usesTime("pause", cut(1000), "it counts in whole milliseconds"),
   ],
-  faults: ["kill", "stop", "hostLoss", "freeze", "partition", "linkDown"],
+  faults: NODE_FAULTS,
   disk: () => anyDisk({ does: "heartbeats need no disk, so the node keeps its actors" }),
   told: () => ({
     affected: "those who send to its singletons and shards",

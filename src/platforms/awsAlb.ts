@@ -5,6 +5,7 @@ import { block, count, duration } from "../input/document/fields.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { platform } from "./platform.js";
+import { NODE_FAULTS } from "./protocol.js";
 import { anyDisk, DISK_FAULTS } from "./shared/incident/disk.js";
 import { inSteps } from "./shared/incident/steps.js";
 import { inS } from "./shared/settings/fields.js";
@@ -59,8 +60,8 @@ export const awsAlb = platform({
   runs: ["sharesLoad"],
   settings,
   rules,
-  faults: ["kill", "stop", "hostLoss", "freeze", "partition", "linkDown"],
-  inPlace: ["kill", "stop", "hostLoss", "freeze", "partition", "linkDown", ...DISK_FAULTS],
+  faults: NODE_FAULTS,
+  inPlace: [...NODE_FAULTS, ...DISK_FAULTS],
   disk: () => ({
     ...anyDisk({ as: "kill", does: "a check whose page writes to the disk gets an error" }),
     diskSlow: { as: "freeze", does: "a check whose page writes to the disk hangs" },

@@ -4,6 +4,7 @@ import { span } from "../input/distributions/lawNotation.js";
 import { block, positive } from "../input/document/fields.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { platform } from "./platform.js";
+import { NODE_FAULTS } from "./protocol.js";
 import { anyDisk } from "./shared/incident/disk.js";
 import { inSteps, type Step, silence } from "./shared/incident/steps.js";
 import { between, only, rulesFrom } from "./shared/settings/settingRule.js";
@@ -32,7 +33,7 @@ export const cassandra = platform({
     refusesNumber("threshold", between(5, 16), "phi_convict_threshold must be between 5 and 16"),
     refusesTime("gossip", only(1), "gossip runs every second; no setting of cassandra.yaml changes that"),
   ],
-  faults: ["kill", "stop", "hostLoss", "freeze", "partition", "linkDown"],
+  faults: NODE_FAULTS,
   disk: () => ({
     ...anyDisk({
       as: "stop",

@@ -7,7 +7,7 @@ import { immediate } from "../kernel/distributions/immediate.js";
 import type { Law } from "../kernel/distributions/law.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { platform } from "./platform.js";
-import { type FaultKind, isSilent } from "./protocol.js";
+import { type FaultKind, isSilent, NODE_FAULTS } from "./protocol.js";
 import { requireCoordinator } from "./shared/incident/coordinator.js";
 import { anyDisk } from "./shared/incident/disk.js";
 import { inTime } from "./shared/incident/endingAfter.js";
@@ -67,7 +67,7 @@ export const ceph = platform({
   runs: ["majorityDecides"],
   settings,
   rules,
-  faults: ["kill", "stop", "hostLoss", "freeze", "partition", "linkDown"],
+  faults: NODE_FAULTS,
   // The monitor of the lowest rank wins any election that it is back for, and with all votes in nobody waits.
   returns: ({ struck }) => (struck === "monitor" ? (noticed) => (noticed ? COMMIT : immediate()) : inTime),
   disk: ({ struck }) =>

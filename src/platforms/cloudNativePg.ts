@@ -9,7 +9,7 @@ import { uniform } from "../kernel/distributions/uniform.js";
 import type { Model } from "../kernel/model.js";
 import { kubernetes } from "./kubernetes.js";
 import { platform } from "./platform.js";
-import { type FaultKind, isSilent } from "./protocol.js";
+import { type FaultKind, isSilent, NODE_FAULTS } from "./protocol.js";
 import type { Absence } from "./shared/incident/absences.js";
 import { requireCoordinator } from "./shared/incident/coordinator.js";
 import { cutShort } from "./shared/incident/cutShort.js";
@@ -90,7 +90,7 @@ export const cloudNativePg = platform({
   runs: ["standbysFollow"],
   settings,
   rules,
-  faults: ["kill", "stop", "hostLoss", "freeze", "partition", "linkDown", "databaseKill"],
+  faults: [...NODE_FAULTS, "databaseKill"],
   members: () => ({ names: ["operator"], faults: ["kill"] }),
   plannedWork: { switchover: true },
   disk: (settings) => ({

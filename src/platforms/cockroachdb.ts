@@ -7,6 +7,7 @@ import type { Law } from "../kernel/distributions/law.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import type { Model } from "../kernel/model.js";
 import { platform } from "./platform.js";
+import { NODE_FAULTS } from "./protocol.js";
 import { delayed } from "./shared/incident/delayed.js";
 import { anyDisk } from "./shared/incident/disk.js";
 import { firstToEnd, lastToEnd } from "./shared/incident/race.js";
@@ -47,7 +48,7 @@ export const cockroachdb = platform({
   runs: ["majorityDecides"],
   settings,
   rules: [],
-  faults: ["kill", "stop", "hostLoss", "freeze", "partition", "linkDown"],
+  faults: NODE_FAULTS,
   disk: () => ({
     ...anyDisk({ as: "kill", does: "the node cannot write, and exits" }),
     diskSlow: {

@@ -1,14 +1,14 @@
 import { z } from "zod";
 import { block, count, duration } from "../input/document/fields.js";
-import { deterministic } from "../kernel/distributions/deterministic.js";
 import type { Law } from "../kernel/distributions/law.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { platform } from "./platform.js";
-import { type FaultKind, isSilent } from "./protocol.js";
+import { type FaultKind, isSilent, NODE_FAULTS } from "./protocol.js";
 import { clientsWay } from "./shared/clients/clientsWay.js";
 import { inSteps } from "./shared/incident/steps.js";
 import { HASHICORP_DISK } from "./shared/raft/hashicorpDisk.js";
 import {
+  createFixedTimings,
   electorate,
   followersNamed,
   isCutOff,
@@ -61,7 +61,7 @@ export const consul = platform({
   runs: ["majorityDecides"],
   settings,
   rules,
-  faults: ["kill", "stop", "hostLoss", "freeze", "partition", "linkDown"],
+  faults: NODE_FAULTS,
   clients: ({ servers, clients }, fault) => clientsWay({ attached: 1 / servers, ...clients }, isSilent(fault)),
   members: ({ servers }) => followersNamed("server", servers),
   returns: unlessSteppedDown,
@@ -97,9 +97,7 @@ export function hashicorpRaft({
     preVote,
     lease: "known",
     leaseTicks: 0,
-    tick: deterministic({ value: tick }),
-    message: deterministic({ value: roundTrip / 2 }),
-    roundTrip: deterministic({ value: roundTrip }),
+    ...createFixedTimings(tick, roundTrip),
     first: ticksOf(
       (time) => campaignDensity(time / timeout + HEARD),
       (1 - HEARD) * timeout,

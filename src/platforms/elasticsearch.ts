@@ -6,7 +6,7 @@ import { deterministic } from "../kernel/distributions/deterministic.js";
 import { immediate } from "../kernel/distributions/immediate.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { platform } from "./platform.js";
-import { type FaultKind, isSilent } from "./protocol.js";
+import { type FaultKind, isSilent, NODE_FAULTS } from "./protocol.js";
 import { inSteps, type Step } from "./shared/incident/steps.js";
 import { atLeast, rulesFrom } from "./shared/settings/settingRule.js";
 
@@ -48,7 +48,7 @@ export const elasticsearch = platform({
     refusesTime("checkInterval", atLeast(0.1), "the interval of a check must be 100 ms at least"),
     refusesTime("checkTimeout", atLeast(0.001), "the timeout of a check must be 1 ms at least"),
   ],
-  faults: ["kill", "stop", "hostLoss", "freeze", "partition", "linkDown"],
+  faults: NODE_FAULTS,
   disk: ({ diskCheck }) => ({
     diskFull: { does: "indices with a shard on the node are made read-only, and the node stays" },
     diskSlow: {

@@ -1,12 +1,12 @@
 import { z } from "zod";
 import { block, duration } from "../input/document/fields.js";
-import { deterministic } from "../kernel/distributions/deterministic.js";
 import { platform } from "./platform.js";
-import { isSilent } from "./protocol.js";
+import { isSilent, NODE_FAULTS } from "./protocol.js";
 import { clientsWay } from "./shared/clients/clientsWay.js";
 import { anyDisk } from "./shared/incident/disk.js";
 import { inSteps } from "./shared/incident/steps.js";
 import {
+  createFixedTimings,
   electorate,
   followersNamed,
   isCutOff,
@@ -59,7 +59,7 @@ export const etcd = platform({
   runs: ["majorityDecides"],
   settings,
   rules,
-  faults: ["kill", "stop", "hostLoss", "freeze", "partition", "linkDown"],
+  faults: NODE_FAULTS,
   clients: ({ members, clients }, fault) => clientsWay({ attached: 1 / members, ...clients }, isSilent(fault)),
   members: ({ members }) => followersNamed("member", members),
   returns: unlessSteppedDown,
@@ -91,9 +91,7 @@ function rulesOf({ members, heartbeat, election, preVote, roundTrip }: Settings)
     keepsTimeout: true,
     lease: "recent",
     leaseTicks: ticks,
-    tick: deterministic({ value: heartbeat }),
-    message: deterministic({ value: roundTrip / 2 }),
-    roundTrip: deterministic({ value: roundTrip }),
+    ...createFixedTimings(heartbeat, roundTrip),
     first: evenTicks(ticks, ticks),
     again: evenTicks(ticks, ticks),
     // It asks every E ticks whether a majority was heard since: it was before the fault, at the second time no more.

@@ -4,6 +4,7 @@ import { block } from "../input/document/fields.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { platform } from "./platform.js";
+import { NODE_FAULTS } from "./protocol.js";
 import { INNODB_DISK } from "./shared/disks/innodb.js";
 import { inSteps, type Step } from "./shared/incident/steps.js";
 import { atLeast, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
@@ -56,7 +57,7 @@ export const galera = platform({
   writtenEverywhere: true,
   settings,
   rules,
-  faults: ["kill", "stop", "hostLoss", "freeze", "partition", "linkDown"],
+  faults: NODE_FAULTS,
   disk: () => INNODB_DISK,
   told: () => ({
     affected: "all who write, on every node",

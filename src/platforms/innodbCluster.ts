@@ -4,7 +4,7 @@ import { block } from "../input/document/fields.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { platform } from "./platform.js";
-import { isSilent } from "./protocol.js";
+import { isSilent, NODE_FAULTS } from "./protocol.js";
 import { clientsWay } from "./shared/clients/clientsWay.js";
 import { INNODB_DISK } from "./shared/disks/innodb.js";
 import { inSteps } from "./shared/incident/steps.js";
@@ -47,7 +47,7 @@ export const innodbCluster = platform({
   runs: ["majorityDecides"],
   settings,
   rules,
-  faults: ["kill", "stop", "hostLoss", "freeze", "partition", "linkDown"],
+  faults: NODE_FAULTS,
   clients({ router, clients }, fault) {
     const way = clientsWay(clients, isSilent(fault));
     return { ...way, learn: [{ name: "router", law: uniform({ from: 0, to: router }) }, ...way.learn] };

@@ -4,12 +4,18 @@ import { deterministic } from "../kernel/distributions/deterministic.js";
 import { immediate } from "../kernel/distributions/immediate.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { platform } from "./platform.js";
-import { type FaultKind, isSilent } from "./protocol.js";
+import { type FaultKind, isSilent, NODE_FAULTS } from "./protocol.js";
 import { AT_ONCE, clientsWay } from "./shared/clients/clientsWay.js";
 import { requireCoordinator } from "./shared/incident/coordinator.js";
 import { anyDisk } from "./shared/incident/disk.js";
 import { inSteps, type Step } from "./shared/incident/steps.js";
-import { electorate, followersNamed, isCutOff, leadershipTransferred } from "./shared/raft/leaderLost.js";
+import {
+  createFixedTimings,
+  electorate,
+  followersNamed,
+  isCutOff,
+  leadershipTransferred,
+} from "./shared/raft/leaderLost.js";
 import { evenTicks, type RaftRules } from "./shared/raft/raftElection.js";
 import { raftIncident } from "./shared/raft/raftModel.js";
 import { inMs, votingMembers } from "./shared/settings/fields.js";
@@ -58,7 +64,7 @@ export const kafka = platform({
   runs: ["majorityDecides"],
   settings,
   rules,
-  faults: ["kill", "stop", "hostLoss", "freeze", "partition", "linkDown"],
+  faults: NODE_FAULTS,
   clients: ({ struck, clients }, fault) => (struck === "controller" ? AT_ONCE : clientsWay(clients, isSilent(fault))),
   members: ({ struck, controllers }) =>
     struck === "broker"
@@ -126,9 +132,7 @@ function rulesOf({ version, controllers, fetchTimeout, electionTimeout, roundTri
     preVote: version === 4,
     lease: version === 4 ? "known" : "none",
     leaseTicks: 0,
-    tick: deterministic({ value: tick }),
-    message: deterministic({ value: roundTrip / 2 }),
-    roundTrip: deterministic({ value: roundTrip }),
+    ...createFixedTimings(tick, roundTrip),
     first: evenTicks(ticks(fetchTimeout - wait) + 1, ticks(wait)),
     again: evenTicks(ticks(electionTimeout), ticks(electionTimeout)),
     // LeaderState: one and a half fetch timeouts without fetches from a majority.

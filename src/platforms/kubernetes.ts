@@ -5,7 +5,7 @@ import { block, count, duration } from "../input/document/fields.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { platform } from "./platform.js";
-import type { FaultKind } from "./protocol.js";
+import { type FaultKind, NODE_FAULTS } from "./protocol.js";
 import { requireCoordinator } from "./shared/incident/coordinator.js";
 import { anyDisk } from "./shared/incident/disk.js";
 import { inSteps, type Step } from "./shared/incident/steps.js";
@@ -101,7 +101,7 @@ export const kubernetes = platform({
   runs: ["failsOver", "placesPods"],
   settings,
   rules,
-  faults: ["kill", "stop", "hostLoss", "freeze", "partition", "linkDown"],
+  faults: NODE_FAULTS,
   inPlace: ["kill", "freeze"],
   startsAsAfter: "stop",
   evictions: { always: 2, share: 0.55, largest: 50, pause: 10, slowPause: 100 },

@@ -3,10 +3,11 @@ import { block, duration, share } from "../input/document/fields.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { platform } from "./platform.js";
-import { isSilent } from "./protocol.js";
+import { isSilent, NODE_FAULTS } from "./protocol.js";
 import { anyDisk } from "./shared/incident/disk.js";
 import { inSteps } from "./shared/incident/steps.js";
 import {
+  createFixedTimings,
   electorate,
   followersNamed,
   isCutOff,
@@ -64,7 +65,7 @@ export const mongodb = platform({
   runs: ["majorityDecides"],
   settings,
   rules,
-  faults: ["kill", "stop", "hostLoss", "freeze", "partition", "linkDown"],
+  faults: NODE_FAULTS,
   members: ({ members }) => followersNamed("member", members),
   returns: unlessSteppedDown,
   disk: ({ watchdog }) => ({
@@ -113,9 +114,7 @@ function rulesOf({ members, heartbeat, election, offset, roundTrip }: Settings):
     preVote: true,
     lease: "none",
     leaseTicks: 0,
-    tick: deterministic({ value: tick }),
-    message: deterministic({ value: roundTrip / 2 }),
-    roundTrip: deterministic({ value: roundTrip }),
+    ...createFixedTimings(tick, roundTrip),
     first: evenTicks(TICKS + 1, Math.max(1, Math.round(random / tick))),
     again: evenTicks(TICKS, Math.max(1, Math.round(random / tick))),
     stepsDown: evenTicks(TICKS, 1),

@@ -3,7 +3,7 @@ import { block, duration } from "../input/document/fields.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { platform } from "./platform.js";
-import { isSilent } from "./protocol.js";
+import { isSilent, NODE_FAULTS } from "./protocol.js";
 import { clientsWay } from "./shared/clients/clientsWay.js";
 import { inSteps, type Step } from "./shared/incident/steps.js";
 import { byTimers } from "./shared/raft/byTimers.js";
@@ -35,7 +35,7 @@ export const nats = platform({
   runs: ["majorityDecides"],
   settings,
   rules: [refusesNumber("replicas", atMost(5), "a stream has at most 5 replicas")],
-  faults: ["kill", "stop", "hostLoss", "freeze", "partition", "linkDown"],
+  faults: NODE_FAULTS,
   clients: ({ replicas, clients }, fault) => clientsWay({ attached: 1 / replicas, ...clients }, isSilent(fault)),
   members: ({ replicas }) => followersNamed("replica", replicas),
   disk: () => ({

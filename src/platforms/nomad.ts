@@ -7,7 +7,7 @@ import { immediate } from "../kernel/distributions/immediate.js";
 import type { Law } from "../kernel/distributions/law.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { platform } from "./platform.js";
-import type { FaultKind } from "./protocol.js";
+import { type FaultKind, NODE_FAULTS } from "./protocol.js";
 import { requireCoordinator } from "./shared/incident/coordinator.js";
 import { anyDisk } from "./shared/incident/disk.js";
 import { inSteps, type Step } from "./shared/incident/steps.js";
@@ -46,7 +46,7 @@ export const nomad = platform({
   runs: ["failsOver", "placesPods"],
   settings,
   rules: [],
-  faults: ["kill", "stop", "hostLoss", "freeze", "partition", "linkDown"],
+  faults: NODE_FAULTS,
   inPlace: ["kill"],
   startsAsAfter: "stop",
   disk: () => anyDisk({ does: "the node still sends heartbeats, and its allocations stay" }),

@@ -3,6 +3,7 @@ import { block, count, duration } from "../input/document/fields.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { hashicorpRaft } from "./consul.js";
 import { platform } from "./platform.js";
+import { NODE_FAULTS } from "./protocol.js";
 import { HASHICORP_DISK } from "./shared/raft/hashicorpDisk.js";
 import { followersNamed, isCutOff, unlessSteppedDown } from "./shared/raft/leaderLost.js";
 import { raftIncident } from "./shared/raft/raftModel.js";
@@ -31,7 +32,7 @@ export const nomadServers = platform({
   runs: ["majorityDecides"],
   settings,
   rules: [refusesNumber("raftMultiplier", between(1, 10), "raft_multiplier must be between 1 and 10")],
-  faults: ["kill", "stop", "hostLoss", "freeze", "partition", "linkDown"],
+  faults: NODE_FAULTS,
   members: ({ servers }) => followersNamed("server", servers),
   returns: unlessSteppedDown,
   disk: () => HASHICORP_DISK,

@@ -6,7 +6,7 @@ import { deterministic } from "../kernel/distributions/deterministic.js";
 import type { Law } from "../kernel/distributions/law.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { platform } from "./platform.js";
-import { type FaultKind, isSilent } from "./protocol.js";
+import { type FaultKind, isSilent, NODE_FAULTS } from "./protocol.js";
 import { INNODB_DISK } from "./shared/disks/innodb.js";
 import { requireCoordinator } from "./shared/incident/coordinator.js";
 import { lastToEnd } from "./shared/incident/race.js";
@@ -62,7 +62,7 @@ export const orchestrator = platform({
   runs: ["standbysFollow"],
   settings,
   rules,
-  faults: ["kill", "stop", "hostLoss", "freeze", "partition", "linkDown"],
+  faults: NODE_FAULTS,
   disk: () => INNODB_DISK,
   told: () => ({
     affected: "all who write",

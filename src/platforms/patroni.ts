@@ -8,10 +8,12 @@ import { dcsCut } from "./patroni/dcsCut.js";
 import { retriesWith } from "./patroni/etcdRetries.js";
 import { isDemoted, type LeaseWorld, leaseLost } from "./patroni/leaseLost.js";
 import { platform } from "./platform.js";
+import { NODE_FAULTS } from "./protocol.js";
 import { requireCoordinator } from "./shared/incident/coordinator.js";
 import type { Lock } from "./shared/incident/lease.js";
 import { type Lease, leaseOf } from "./shared/incident/lease.js";
 import { inS, votingMembers } from "./shared/settings/fields.js";
+import { rangeOf } from "./shared/settings/range.js";
 import { atLeast, cut, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
 
 const settings = block({
@@ -69,7 +71,7 @@ export const patroni = platform({
   runs: ["standbysFollow"],
   settings,
   rules,
-  faults: ["kill", "stop", "hostLoss", "freeze", "partition", "linkDown", "databaseKill", "agentKill"],
+  faults: [...NODE_FAULTS, "databaseKill", "agentKill"],
   inPlace: ["databaseKill"],
   passing: ["dcsCut"],
   // A primary that was cut off for so long that it has demoted itself must start its database anew.
@@ -116,22 +118,14 @@ export const patroni = platform({
 
 /** @throws RangeError when PostgreSQL stops in a range that is none. */
 function agentWith({ loopWait, retryTimeout, dcsMembers, stopFrom, stopTo }: Settings, { lives }: Lease): Agent {
-  if (!(stopFrom <= stopTo))
-    throw new RangeError(`stopFrom (${stopFrom} s) must not be more than stopTo (${stopTo} s)`);
+  const stop = rangeOf("stop", { stopFrom, stopTo });
   return {
     nextLook: uniform({ from: 0, to: loopWait }),
     leaseLeft: deterministic({ value: lives - loopWait }),
     retryTimeout,
     retries: retriesWith(retryTimeout, dcsMembers),
-    stop: stopFrom === stopTo ? deterministic({ value: stopFrom }) : uniform({ from: stopFrom, to: stopTo }),
+    stop,
   };
-}
-
-interface Asked {
-  readonly store: Lock["store"];
-  readonly ttl: number;
-  readonly loopWait: number;
-  readonly serfHealth?: boolean | undefined;
 }
 
 /** How much longer than its loop_wait a replica waits for word of the leader (patroni/dcs/kubernetes.py, watch), seconds. */
@@ -141,7 +135,7 @@ const PATIENCE = 0.5;
  * The leader key as Patroni asks each store for it: of Consul half the ttl, as that waits twice as long.
  * Sources: Patroni 4.1 patroni/dcs/consul.py (set_ttl), kubernetes.py (_load_cluster, watch), zookeeper.py (_kazoo_connect).
  */
-function leaderKey({ store, ttl, loopWait, serfHealth = true }: Asked): Lock {
+function leaderKey({ store, ttl, loopWait, serfHealth = true }: Settings): Lock {
   switch (store) {
     case "etcd":
       return { store, ttl };

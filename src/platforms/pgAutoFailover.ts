@@ -5,7 +5,7 @@ import { immediate } from "../kernel/distributions/immediate.js";
 import type { Law } from "../kernel/distributions/law.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { platform } from "./platform.js";
-import { type FaultKind, isSilent } from "./protocol.js";
+import { type FaultKind, isSilent, NODE_FAULTS } from "./protocol.js";
 import { requireCoordinator } from "./shared/incident/coordinator.js";
 import { cutShort } from "./shared/incident/cutShort.js";
 import { lastToEnd } from "./shared/incident/race.js";
@@ -62,7 +62,7 @@ export const pgAutoFailover = platform({
   runs: ["standbysFollow"],
   settings,
   rules,
-  faults: ["kill", "stop", "hostLoss", "freeze", "partition", "linkDown", "databaseKill"],
+  faults: [...NODE_FAULTS, "databaseKill"],
   disk: () => ({
     diskFull: { does: "PostgreSQL exits, and its keeper, which cannot write its state, reports no more", as: "kill" },
     diskSlow: { does: "commits hang, but the monitor's checks only connect, and pass" },

@@ -25,6 +25,9 @@ export type FaultKind =
   | "dcsCut"
   | DiskFault;
 
+/** The faults of a whole node, which most platforms support, in the order in which messages list them. */
+export const NODE_FAULTS: readonly FaultKind[] = ["kill", "stop", "hostLoss", "freeze", "partition", "linkDown"];
+
 /** Members that may be away, and how they may come to be. */
 export interface Members {
   readonly names: readonly string[];

@@ -7,6 +7,7 @@ import type { Law } from "../kernel/distributions/law.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { ringSizeRule } from "./corosync.js";
 import { platform } from "./platform.js";
+import { NODE_FAULTS } from "./protocol.js";
 import { awaitingReturn } from "./shared/incident/cutShort.js";
 import { anyDisk } from "./shared/incident/disk.js";
 import { inSteps, type Step } from "./shared/incident/steps.js";
@@ -50,7 +51,7 @@ export const proxmox = platform({
   runs: ["failsOver", "placesPods"],
   settings,
   rules: [ringSizeRule()],
-  faults: ["kill", "stop", "hostLoss", "freeze", "partition", "linkDown"],
+  faults: NODE_FAULTS,
   inPlace: ["kill"],
   startsAsAfter: "kill",
   movesRunning: true,

@@ -6,7 +6,7 @@ import { immediate } from "../kernel/distributions/immediate.js";
 import type { Law } from "../kernel/distributions/law.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { platform } from "./platform.js";
-import { type FaultKind, isSilent } from "./protocol.js";
+import { type FaultKind, isSilent, NODE_FAULTS } from "./protocol.js";
 import { clientsWay } from "./shared/clients/clientsWay.js";
 import { byTimers } from "./shared/raft/byTimers.js";
 import { followersNamed } from "./shared/raft/leaderLost.js";
@@ -47,7 +47,7 @@ export const rabbitmq = platform({
     refusesTime("pollInterval", rounded(1000), "poll_interval is a whole number of milliseconds"),
     refusesTime("pollInterval", atLeast(0.001), "poll_interval must be more than 0"),
   ],
-  faults: ["kill", "stop", "hostLoss", "freeze", "partition", "linkDown"],
+  faults: NODE_FAULTS,
   clients: ({ members, clients }, fault) => clientsWay({ attached: 1 / members, ...clients }, isSilent(fault)),
   members: ({ members }) => followersNamed("member", members),
   disk: () => ({

@@ -5,7 +5,7 @@ import { deterministic } from "../kernel/distributions/deterministic.js";
 import type { Law } from "../kernel/distributions/law.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { type ClusterSoftware, platform } from "./platform.js";
-import type { FaultKind } from "./protocol.js";
+import { type FaultKind, NODE_FAULTS } from "./protocol.js";
 import { anyDisk, type DiskReactions } from "./shared/incident/disk.js";
 import { inSteps, type Step } from "./shared/incident/steps.js";
 import { orderedFailover } from "./shared/incident/switchover.js";
@@ -53,7 +53,7 @@ const stated = <const Name extends string>(
       usesTime("orderedFrom", (value, { from }) => Math.min(value, from), NOT_SLOWER),
       usesTime("orderedTo", (value, { to }) => Math.min(value, to), NOT_SLOWER),
     ],
-    faults: ["kill", "stop", "hostLoss", "freeze", "partition", "linkDown"],
+    faults: NODE_FAULTS,
     disk: () => disk,
     told: () => ({
       affected: "all clients of the endpoint that takes writes",

@@ -6,11 +6,12 @@ import { deterministic } from "../kernel/distributions/deterministic.js";
 import { immediate } from "../kernel/distributions/immediate.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import type { Declare, Model } from "../kernel/model.js";
-import { fieldView, layOut, type World } from "../kernel/world.js";
+import { layOut, type World } from "../kernel/world.js";
 import { platform } from "./platform.js";
 import { SLOW_APPEND } from "./shared/disks/redis.js";
 import { anyDisk } from "./shared/incident/disk.js";
 import { inTime } from "./shared/incident/endingAfter.js";
+import { createIncidentModel } from "./shared/incident/incidentModel.js";
 import { inMs } from "./shared/settings/fields.js";
 import { rounded, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
 
@@ -147,7 +148,7 @@ function masterLost(settings: Settings): Model<RedisClusterWorld> {
     }
   }
 
-  return {
+  return createIncidentModel({
     layout,
     activities: [
       { name: "ping", group: 1 },
@@ -158,20 +159,6 @@ function masterLost(settings: Settings): Model<RedisClusterWorld> {
       { name: "retry", group: 0 },
       { name: "epoch spreads", group: 2 },
     ],
-    choices: [],
-    levels: ["down", "serviceDown"],
-    services: { count: 1, marked: false },
-    causes: [],
-    newWorld(cells = new Int32Array(layout.size)) {
-      const of = (group: string, field: string) => fieldView(layout, cells, group, field);
-      return {
-        cells,
-        failing: of("shard", "failing"),
-        defeats: of("shard", "defeats"),
-        promoted: of("cluster", "promoted"),
-        spreading: of("cluster", "spreading"),
-      };
-    },
     begin(_world, declare) {
       for (let watch = 0; watch < watches; watch++) declare.start(Activity.PING, watch, ping);
     },
@@ -179,6 +166,5 @@ function masterLost(settings: Settings): Model<RedisClusterWorld> {
     measure(world, levels) {
       levels.fill(world.promoted[0] === lost ? 0 : 1);
     },
-    attribute() {},
-  };
+  });
 }

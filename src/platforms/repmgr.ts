@@ -3,7 +3,7 @@ import { block } from "../input/document/fields.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { platform } from "./platform.js";
-import { isSilent } from "./protocol.js";
+import { isSilent, NODE_FAULTS } from "./protocol.js";
 import { anyDisk } from "./shared/incident/disk.js";
 import { inSteps, type Step } from "./shared/incident/steps.js";
 import { orderedFailover, switchoverSetting } from "./shared/incident/switchover.js";
@@ -61,7 +61,7 @@ export const repmgr = platform({
   runs: ["standbysFollow"],
   settings,
   rules,
-  faults: ["kill", "stop", "hostLoss", "freeze", "partition", "linkDown"],
+  faults: NODE_FAULTS,
   disk: () => ({
     ...anyDisk({ does: "PostgreSQL cannot write its log, and exits", as: "kill" }),
     diskSlow: { does: "commits hang, but the standbys only ping, and are answered" },

@@ -6,10 +6,11 @@ import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { log } from "../kernel/math/maths.js";
 import type { Declare, Model } from "../kernel/model.js";
-import { fieldView, layOut, type World } from "../kernel/world.js";
+import { layOut, type World } from "../kernel/world.js";
 import { platform } from "./platform.js";
-import type { FaultKind } from "./protocol.js";
+import { type FaultKind, NODE_FAULTS } from "./protocol.js";
 import { anyDisk } from "./shared/incident/disk.js";
+import { createIncidentModel } from "./shared/incident/incidentModel.js";
 import { inSteps } from "./shared/incident/steps.js";
 import type { SettingRule } from "./shared/settings/settingRule.js";
 
@@ -48,7 +49,7 @@ export const serf = platform({
   runs: [],
   settings,
   rules,
-  faults: ["kill", "stop", "hostLoss", "freeze", "partition", "linkDown"],
+  faults: NODE_FAULTS,
   disk: () => anyDisk({ does: "probes need no disk, so the member stays alive for the others" }),
   told: () => ({
     affected: "those who are sent to this member",
@@ -65,7 +66,7 @@ const LEAVE = uniform({ from: 0.2, to: 1 });
 function memberLost({ members, probe, suspicionMult, maxMult }: Settings): Model<SerfWorld> {
   if (!(members >= 3)) throw new RangeError(`probes are indirect too, so it takes 3 members, not ${members}`);
   const probers = members - 1;
-  const least = suspicionMult * Math.max(1, log(members) / LN_TEN) * probe;
+  const least = suspicionMult * Math.max(1, log(members) / Math.LN10) * probe;
   // suspectNode: where too few others are left to agree, the least time is borne from the start.
   const agree = members - 2 < suspicionMult - 2 ? 0 : Math.max(0, suspicionMult - 2);
   const layout = layOut([
@@ -93,26 +94,13 @@ function memberLost({ members, probe, suspicionMult, maxMult }: Settings): Model
     if (world.suspect[0]! - 1 >= subject) dead(world, declare);
   }
 
-  return {
+  return createIncidentModel({
     layout,
     activities: [
       { name: "probe", group: 1 },
       { name: "suspect", group: 1 },
       { name: "patience", group: 2 },
     ],
-    choices: [],
-    levels: ["down", "serviceDown"],
-    services: { count: 1, marked: false },
-    causes: [],
-    newWorld(cells = new Int32Array(layout.size)) {
-      const of = (group: string, field: string) => fieldView(layout, cells, group, field);
-      return {
-        cells,
-        suspect: of("pool", "suspect"),
-        declared: of("pool", "declared"),
-        passed: of("agreement", "passed"),
-      };
-    },
     begin(_world, declare) {
       for (let member = 0; member < probers; member++) declare.start(Activity.PROBE, member, turn);
     },
@@ -120,11 +108,8 @@ function memberLost({ members, probe, suspicionMult, maxMult }: Settings): Model
     measure(world, levels) {
       levels.fill(1 - world.declared[0]!);
     },
-    attribute() {},
-  };
+  });
 }
-
-const LN_TEN = Math.LN10;
 
 /** Its services are taken out of the catalogue at once. */
 function dead(world: SerfWorld, declare: Declare): void {

@@ -4,7 +4,7 @@ import { block, count, duration } from "../input/document/fields.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { platform } from "./platform.js";
-import { isSilent } from "./protocol.js";
+import { isSilent, NODE_FAULTS } from "./protocol.js";
 import { awaitingReturn, cutShort } from "./shared/incident/cutShort.js";
 import { anyDisk } from "./shared/incident/disk.js";
 import { firstToEnd } from "./shared/incident/race.js";
@@ -61,7 +61,7 @@ export const sqlServer = platform({
   runs: ["standbysFollow"],
   settings,
   rules,
-  faults: ["kill", "stop", "hostLoss", "freeze", "partition", "linkDown"],
+  faults: NODE_FAULTS,
   disk({ dbFailover, healthCheck }) {
     const unwritable = dbFailover
       ? ({

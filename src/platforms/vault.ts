@@ -6,7 +6,7 @@ import type { Law } from "../kernel/distributions/law.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { hashicorpRaft } from "./consul.js";
 import { platform } from "./platform.js";
-import { type FaultKind, isSilent } from "./protocol.js";
+import { type FaultKind, isSilent, NODE_FAULTS } from "./protocol.js";
 import { anyDisk } from "./shared/incident/disk.js";
 import { inTime } from "./shared/incident/endingAfter.js";
 import { leaseOf } from "./shared/incident/lease.js";
@@ -64,7 +64,7 @@ export const vault = platform({
   runs: ["standbysFollow"],
   settings,
   rules,
-  faults: ["kill", "stop", "hostLoss", "freeze", "partition", "linkDown"],
+  faults: NODE_FAULTS,
   returns: (settings, fault) => (settings.storage === "raft" ? unlessSteppedDown(settings, fault) : inTime),
   disk: ({ storage }) =>
     storage === "raft"

@@ -4,7 +4,7 @@ import { block, count, duration } from "../input/document/fields.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { platform } from "./platform.js";
-import type { FaultKind } from "./protocol.js";
+import { type FaultKind, NODE_FAULTS } from "./protocol.js";
 import { inSteps, type Step } from "./shared/incident/steps.js";
 import { inMs, inS } from "./shared/settings/fields.js";
 import { atLeast, between, rounded, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
@@ -52,7 +52,7 @@ export const windows = platform({
   runs: ["failsOver"],
   settings,
   rules,
-  faults: ["kill", "stop", "hostLoss", "freeze", "partition", "linkDown", "databaseFreeze"],
+  faults: [...NODE_FAULTS, "databaseFreeze"],
   inPlace: ["kill", "databaseFreeze"],
   disk: () => ({
     diskFull: { does: "a full disk stays online, and so does its role" },

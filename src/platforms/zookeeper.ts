@@ -5,9 +5,10 @@ import { immediate } from "../kernel/distributions/immediate.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import type { Declare, Model } from "../kernel/model.js";
 import { platform } from "./platform.js";
-import { type FaultKind, isSilent } from "./protocol.js";
+import { type FaultKind, isSilent, NODE_FAULTS } from "./protocol.js";
 import { clientsWay } from "./shared/clients/clientsWay.js";
 import { anyDisk } from "./shared/incident/disk.js";
+import { createIncidentModel } from "./shared/incident/incidentModel.js";
 import { inMs, votingMembers } from "./shared/settings/fields.js";
 import { atLeast, rounded, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
 import {
@@ -19,7 +20,7 @@ import {
   voteArrived,
   ZooActivity,
 } from "./zookeeper/zooElection.js";
-import { newZooWorld, ZooState, type ZooWorld, zooLayout } from "./zookeeper/zooWorld.js";
+import { ZooState, type ZooWorld, zooLayout } from "./zookeeper/zooWorld.js";
 
 const settings = block({
   servers: votingMembers.describe("Voting servers, the leader included."),
@@ -46,7 +47,7 @@ export const zookeeper = platform({
   runs: ["majorityDecides"],
   settings,
   rules,
-  faults: ["kill", "stop", "hostLoss", "freeze", "partition", "linkDown"],
+  faults: NODE_FAULTS,
   clients: ({ servers, clients }, fault) => clientsWay({ attached: 1 / servers, ...clients }, isSilent(fault)),
   disk: () => ({
     ...anyDisk({
@@ -71,7 +72,7 @@ function zooIncident({ servers, tickTime, syncLimit }: Settings, fault: FaultKin
   const timeout = syncLimit * tickTime;
   const sessionEnd =
     fault === "kill" || fault === "stop" ? immediate() : uniform({ from: timeout - tickTime / 2, to: timeout });
-  return {
+  return createIncidentModel({
     layout,
     activities: [
       { name: "sessionEnd", group: 0 },
@@ -82,19 +83,13 @@ function zooIncident({ servers, tickTime, syncLimit }: Settings, fault: FaultKin
       { name: "connect", group: 1 },
       { name: "sync", group: 0 },
     ],
-    choices: [],
-    levels: ["down", "serviceDown"],
-    services: { count: 1, marked: false },
-    causes: [],
-    newWorld: (cells) => newZooWorld(layout, cells),
     begin: (_world, declare) => declare.start(ZooActivity.SESSION_END, 0, sessionEnd),
     fire: (activity, subject, world, declare) => react(need, activity, subject, world, declare),
     measure(world, levels) {
       levels[0] = 1 - world.serving[0];
       levels[1] = levels[0];
     },
-    attribute() {},
-  };
+  });
 }
 
 function react(need: number, activity: number, subject: number, world: ZooWorld, declare: Declare): void {

@@ -4,7 +4,8 @@ import { immediate } from "../../kernel/distributions/immediate.js";
 import type { Law } from "../../kernel/distributions/law.js";
 import { uniform } from "../../kernel/distributions/uniform.js";
 import type { Declare, Model } from "../../kernel/model.js";
-import { fieldView, layOut, type World } from "../../kernel/world.js";
+import { layOut, type World } from "../../kernel/world.js";
+import { createIncidentModel } from "../shared/incident/incidentModel.js";
 import { LEASE_SCAN, type Lease } from "../shared/incident/lease.js";
 import { type Agent, PROMOTION, RESTART } from "./agent.js";
 import { JITTERS, LEAST_ATTEMPT, PAUSE, type Retries } from "./etcdRetries.js";
@@ -158,25 +159,11 @@ export function dcsCut(
     }
   }
 
-  return {
+  return createIncidentModel({
     layout,
     activities: ACTIVITIES.map((name) => ({ name, group: 0 })),
     choices: [{ name: "pause", group: 0 }],
     levels: ["down", "serviceDown", "twoWriters"],
-    services: { count: 1, marked: false },
-    causes: [],
-    newWorld(cells = new Int32Array(layout.size)) {
-      const of = (field: string) => fieldView(layout, cells, "cluster", field);
-      return {
-        cells,
-        primary: of("primary"),
-        replaced: of("replaced"),
-        linked: of("linked"),
-        keyGone: of("keyGone"),
-        pause: of("pause"),
-        sent: of("sent"),
-      };
-    },
     begin(_world, declare) {
       if (lasts < Number.POSITIVE_INFINITY) declare.start(Activity.LINK_BACK, 0, lasting(lasts));
       declare.start(Activity.LOOK, 0, nextLook);
@@ -189,8 +176,7 @@ export function dcsCut(
       levels[1] = levels[0]!;
       levels[2] = serves * replaced;
     },
-    attribute() {},
-  };
+  });
 }
 
 /** From the packet before, or the beginning, to packet `next` or the end. */

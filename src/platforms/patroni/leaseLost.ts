@@ -2,8 +2,9 @@ import { Mark } from "../../cluster/vocabulary.js";
 import { deterministic } from "../../kernel/distributions/deterministic.js";
 import { empirical } from "../../kernel/distributions/empirical.js";
 import type { Declare, Model } from "../../kernel/model.js";
-import { fieldView, layOut, type World } from "../../kernel/world.js";
+import { layOut, type World } from "../../kernel/world.js";
 import type { FaultKind } from "../protocol.js";
+import { createIncidentModel } from "../shared/incident/incidentModel.js";
 import type { Lease } from "../shared/incident/lease.js";
 import { type Agent, PROMOTION, RESTART } from "./agent.js";
 
@@ -101,22 +102,10 @@ export function leaseLost(agent: Agent, { overdue, sessionEnds }: Lease, fault: 
     }
   }
 
-  return {
+  return createIncidentModel({
     layout,
     activities: ACTIVITIES.map((name) => ({ name, group: 0 })),
-    choices: [],
     levels: ["down", "serviceDown", "twoWriters"],
-    services: { count: 1, marked: false },
-    causes: [],
-    newWorld(cells = new Int32Array(layout.size)) {
-      return {
-        cells,
-        serving: fieldView(layout, cells, "cluster", "serving"),
-        oldWrites: fieldView(layout, cells, "cluster", "oldWrites"),
-        keyGone: fieldView(layout, cells, "cluster", "keyGone"),
-        demoted: fieldView(layout, cells, "cluster", "demoted"),
-      };
-    },
     begin(world, declare) {
       world.oldWrites[0] = cutOff || fault === "agentKill" ? 1 : 0;
       if (fault === "stop") declare.start(Activity.SHUTDOWN, 0, stop);
@@ -130,6 +119,5 @@ export function leaseLost(agent: Agent, { overdue, sessionEnds }: Lease, fault: 
       levels[1] = levels[0];
       levels[2] = world.serving[0] * world.oldWrites[0];
     },
-    attribute() {},
-  };
+  });
 }

@@ -1,4 +1,5 @@
-import { fieldView, type Layout, layOut, type World } from "../../kernel/world.js";
+import { type Layout, layOut, type World } from "../../kernel/world.js";
+import { createIncidentWorld } from "../shared/incident/incidentModel.js";
 
 /** What a sentinel holds of the master. */
 export const View = { TRUSTS: 0, PING_DUE: 1, UNANSWERED: 2, OVERDUE: 3, DOWN: 4 } as const;
@@ -67,27 +68,8 @@ export function sentinelLayout(n: number, absences: number): Layout {
 }
 
 /** Everybody trusts the master. */
-export function newSentinelWorld(layout: Layout, cells: Int32Array = new Int32Array(layout.size)): SentinelWorld {
-  const field = (group: string, name: string) => fieldView(layout, cells, group, name);
-  const world = {
-    cells,
-    served: field("master", "served"),
-    candidate: field("master", "candidate"),
-    steps: field("master", "steps"),
-    linkGone: field("master", "linkGone"),
-    waits: field("master", "waits"),
-    stale: field("master", "stale"),
-    expected: field("master", "expected"),
-    view: field("sentinel", "view"),
-    here: field("sentinel", "here"),
-    linked: field("sentinel", "linked"),
-    barred: field("sentinel", "barred"),
-    late: field("sentinel", "late"),
-    agrees: field("pair", "agrees"),
-    answered: field("pair", "answered"),
-    recent: field("sentinel", "recent"),
-    reported: field("sentinel", "reported"),
-  };
+export function newSentinelWorld(layout: Layout, cells?: Int32Array): SentinelWorld {
+  const world = createIncidentWorld<SentinelWorld>(layout, cells);
   world.candidate[0] = NOBODY;
   return world;
 }

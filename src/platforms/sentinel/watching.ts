@@ -3,6 +3,7 @@ import { deterministic } from "../../kernel/distributions/deterministic.js";
 import { uniform } from "../../kernel/distributions/uniform.js";
 import type { Declare, Model } from "../../kernel/model.js";
 import { type Absence, Absences } from "../shared/incident/absences.js";
+import { createIncidentModel } from "../shared/incident/incidentModel.js";
 import { PROMOTE, SentinelElection, type SentinelRules } from "./sentinelElection.js";
 import { InfoOfReplica } from "./sentinelInfo.js";
 import { EQUALLY, FIRST_TICKS, STRUCK, TICKS, TO_NEXT_TICK } from "./sentinelTimer.js";
@@ -122,7 +123,7 @@ export function watching(
     comes: (absence: Absence, declare: Declare) => comes(absence, world, declare),
   });
 
-  return {
+  return createIncidentModel({
     layout,
     activities: [
       { name: "tick", group: Group.SENTINEL },
@@ -139,9 +140,6 @@ export function watching(
       { name: "ping waits", group: Group.SENTINEL },
       ...info.choices,
     ],
-    levels: ["down", "serviceDown"],
-    services: { count: 1, marked: false },
-    causes: [],
     newWorld: (cells) => newSentinelWorld(layout, cells),
     begin(world, declare) {
       election.begin(world, declare, absences);
@@ -183,6 +181,5 @@ export function watching(
     measure(world, levels) {
       levels.fill(1 - world.served[0]);
     },
-    attribute() {},
-  };
+  });
 }

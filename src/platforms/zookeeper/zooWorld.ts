@@ -1,4 +1,4 @@
-import { fieldView, type Layout, layOut, type World } from "../../kernel/world.js";
+import { type Layout, layOut, type World } from "../../kernel/world.js";
 
 export const ZooState = { FOLLOWING: 0, LOOKING: 1, FINALISING: 2, DECIDED: 3, LISTENING: 4 } as const;
 
@@ -24,18 +24,4 @@ export function zooLayout(servers: number): Layout {
     { name: "server", size: servers, fields: { state: value, proposal: { link: "server" }, patience: value } },
     { name: "link", size: servers * servers, fields: { sent: { link: "server" }, counted: value } },
   ]);
-}
-
-export function newZooWorld(layout: Layout, cells: Int32Array = new Int32Array(layout.size)): ZooWorld {
-  const view = (group: string, field: string): Int32Array => fieldView(layout, cells, group, field);
-  return {
-    cells,
-    joined: view("ensemble", "joined"),
-    serving: view("ensemble", "serving"),
-    state: view("server", "state"),
-    proposal: view("server", "proposal"),
-    patience: view("server", "patience"),
-    sent: view("link", "sent"),
-    counted: view("link", "counted"),
-  };
 }

@@ -2,7 +2,8 @@ import { Mark } from "../../../cluster/vocabulary.js";
 import type { Law } from "../../../kernel/distributions/law.js";
 import { uniform } from "../../../kernel/distributions/uniform.js";
 import type { Declare, Model } from "../../../kernel/model.js";
-import { fieldView, layOut, type World } from "../../../kernel/world.js";
+import { layOut, type World } from "../../../kernel/world.js";
+import { createIncidentModel } from "./incidentModel.js";
 
 /** One stretch of an incident, from the end of the one before. */
 export interface Step {
@@ -44,17 +45,10 @@ const WHOLE = 0;
 export function inSteps(steps: readonly Step[]): StepsModel {
   const layout = layOut([{ name: "service", size: 1, fields: { served: "value" } }]);
   const kinds = steps.map(({ name }) => ({ name, group: WHOLE }));
-  return {
-    steps,
+  const model = createIncidentModel<StepsWorld>({
     layout,
     activities: kinds,
     choices: kinds,
-    levels: ["down", "serviceDown"],
-    services: { count: 1, marked: false },
-    causes: [],
-    newWorld(cells = new Int32Array(layout.size)) {
-      return { cells, served: fieldView(layout, cells, "service", "served") };
-    },
     begin: (_, declare) => takeNext(steps, 0, declare),
     fire(step, _, world, declare) {
       const { ends, keeps } = steps[step];
@@ -71,8 +65,8 @@ export function inSteps(steps: readonly Step[]): StepsModel {
     measure(world, levels) {
       levels.fill(1 - world.served[0]);
     },
-    attribute() {},
-  };
+  });
+  return { steps, ...model };
 }
 
 /** Starts the first step from `from` on that is not passed over. */

@@ -1,7 +1,6 @@
-import { deterministic } from "../../../kernel/distributions/deterministic.js";
 import type { Law } from "../../../kernel/distributions/law.js";
 import { exp } from "../../../kernel/math/maths.js";
-import { electorate } from "./leaderLost.js";
+import { createFixedTimings, electorate } from "./leaderLost.js";
 import type { RaftRules, TickLaw } from "./raftElection.js";
 import { ticksOf } from "./tickLaws.js";
 
@@ -28,9 +27,7 @@ export function byTimers({ members, preVote, first, again, roundTrip }: Timers):
     preVote,
     lease: "none",
     leaseTicks: 0,
-    tick: deterministic({ value: tick }),
-    message: deterministic({ value: roundTrip / 2 }),
-    roundTrip: deterministic({ value: roundTrip }),
+    ...createFixedTimings(tick, roundTrip),
     first: inTicks(first, tick),
     again: campaigns,
     stepsDown: campaigns,

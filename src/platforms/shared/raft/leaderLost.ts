@@ -37,3 +37,13 @@ export function electorate(members: number): Pick<RaftRules, "followers" | "majo
   if (!Number.isInteger(members) || members < 3) throw new RangeError(`a new leader needs 3 members, not ${members}`);
   return { followers: members - 1, majority: majority(members) };
 }
+
+/** Creates the constant delays of a Raft cluster from its tick interval and its network round trip. */
+export const createFixedTimings = (
+  tick: number,
+  roundTrip: number,
+): Pick<RaftRules, "tick" | "message" | "roundTrip"> => ({
+  tick: deterministic({ value: tick }),
+  message: deterministic({ value: roundTrip / 2 }),
+  roundTrip: deterministic({ value: roundTrip }),
+});

@@ -2,6 +2,7 @@ import { Mark } from "../../../cluster/vocabulary.js";
 import { uniform } from "../../../kernel/distributions/uniform.js";
 import type { Declare, Model } from "../../../kernel/model.js";
 import { type Absence, Absences } from "../incident/absences.js";
+import { createIncidentModel } from "../incident/incidentModel.js";
 import {
   answered,
   asked,
@@ -14,7 +15,7 @@ import {
   unanswered,
   went,
 } from "./raftElection.js";
-import { NOBODY, newRaftWorld, RaftGroup, type RaftWorld, raftLayout } from "./raftWorld.js";
+import { NOBODY, RaftGroup, type RaftWorld, raftLayout } from "./raftWorld.js";
 
 /**
  * The model of an election after the leader was lost; `cutOff`: it lives on elsewhere, and believes that it leads for a while.
@@ -31,7 +32,7 @@ export function raftIncident(rules: RaftRules, cutOff: boolean, absences: readon
   // Where no lease counts them, the ticks before anybody can time out are one wait: a timer is up to a thousand of them.
   const idle = rules.lease === "recent" || absences.length > 0 ? 0 : Math.max(0, rules.first.least - 1);
   const firstTick = uniform({ from: idle * rules.tick.value, to: (idle + 1) * rules.tick.value });
-  return {
+  return createIncidentModel({
     layout,
     activities: [
       { name: "tick", group: RaftGroup.FOLLOWER },
@@ -47,9 +48,6 @@ export function raftIncident(rules: RaftRules, cutOff: boolean, absences: readon
       { name: "oldTicks", group: RaftGroup.WHOLE },
     ],
     levels: ["down", "serviceDown", "twoLeaders"],
-    services: { count: 1, marked: false },
-    causes: [],
-    newWorld: (cells) => newRaftWorld(layout, cells),
     begin(world, declare) {
       world.vote.fill(NOBODY);
       world.follows.fill(1);
@@ -78,8 +76,7 @@ export function raftIncident(rules: RaftRules, cutOff: boolean, absences: readon
       levels[1] = levels[0];
       levels[2] = world.newLeader[0] > 0 ? world.oldLeads[0] : 0;
     },
-    attribute() {},
-  };
+  });
 }
 
 const OWN = Object.keys(RaftActivity).length;

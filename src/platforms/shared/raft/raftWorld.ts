@@ -1,4 +1,4 @@
-import { fieldView, type Layout, layOut, type World } from "../../../kernel/world.js";
+import { type Layout, layOut, type World } from "../../../kernel/world.js";
 
 export const RaftRole = { FOLLOWER: 0, PRE_CANDIDATE: 1, CANDIDATE: 2 } as const;
 
@@ -66,26 +66,4 @@ export function raftLayout(followers: number, absences: number): Layout {
     { name: "link", size: followers * followers, fields: { askedTerm: value, askedPreVote: value } },
     { name: "absence", size: absences, fields: {} },
   ]);
-}
-
-export function newRaftWorld(layout: Layout, cells: Int32Array = new Int32Array(layout.size)): RaftWorld {
-  const view = (group: string, field: string): Int32Array => fieldView(layout, cells, group, field);
-  return {
-    cells,
-    newLeader: view("cluster", "newLeader"),
-    unanswered: view("cluster", "unanswered"),
-    oldLeads: view("cluster", "oldLeads"),
-    oldTicks: view("cluster", "oldTicks"),
-    elapsed: view("follower", "elapsed"),
-    timeout: view("follower", "timeout"),
-    term: view("follower", "term"),
-    vote: view("follower", "vote"),
-    role: view("follower", "role"),
-    follows: view("follower", "follows"),
-    granted: view("follower", "granted"),
-    away: view("follower", "away"),
-    expected: view("cluster", "expected"),
-    askedTerm: view("link", "askedTerm"),
-    askedPreVote: view("link", "askedPreVote"),
-  };
 }
