@@ -7,12 +7,7 @@ import { section } from "../section.js";
 import { needsDemand } from "./streamSection.js";
 
 /** Requests that queue for the nodes that serve. Seconds. */
-export interface RequestsSpec {
-  /** Mean time a node works on one. */
-  readonly takes: number;
-  /** The p99 latency that is asked for; undefined = none is. */
-  readonly p99?: number | undefined;
-}
+export type RequestsSpec = Readonly<z.output<typeof schema>>;
 
 const schema = block({
   takes: duration.describe("Mean time a node works on one request: 50ms."),

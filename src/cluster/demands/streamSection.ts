@@ -4,10 +4,7 @@ import { block, duration } from "../../input/document/fields.js";
 import { section } from "../section.js";
 
 /** Work that waits while nobody does it, and has to be caught up with. */
-export interface StreamSpec {
-  /** Seconds from the service being back until nothing waits any more that count as in time; undefined = nothing is asked. */
-  readonly caughtUp?: number | undefined;
-}
+export type StreamSpec = Readonly<z.output<typeof schema>>;
 
 const schema = block({
   caughtUp: duration

@@ -23,11 +23,11 @@ export const corruption = section({
   spec({ corruption: written }: Document, { defaults }): DisruptionSpec | undefined {
     if (written === undefined) return undefined;
     const preset = (field: string) => `corruption.${field}`;
-    const timed = (field: "found" | "restore") => lawOf(written[field] ?? defaults.law(preset(field), preset(field)));
+    const timed = (field: "found" | "restore") => lawOf(written[field] ?? defaults.law(preset(field)));
     return {
       origin: "corruption",
       disruption: "corruption",
-      every: lifeOf(written.every ?? defaults.life(preset("every"), preset("every"))),
+      every: lifeOf(written.every ?? defaults.life(preset("every"))),
       found: timed("found"),
       mended: timed("restore"),
       mending: "storage",

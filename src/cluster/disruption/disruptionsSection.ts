@@ -146,12 +146,12 @@ export function buildDisruption(
   return {
     origin: kind,
     disruption: CLASSES[kind] ?? "zone",
-    every: lifeOf(every ?? defaults.life(preset("every"), preset("every"))),
-    perNode: perNode ?? (has("perNode") ? defaults.share(preset("perNode"), preset("perNode")) : undefined),
+    every: lifeOf(every ?? defaults.life(preset("every"))),
+    perNode: perNode ?? (has("perNode") ? defaults.share(preset("perNode")) : undefined),
     isDark,
-    found: isDark ? detection(undefined) : lawOf(found ?? defaults.law(preset("found"), preset("found"))),
-    mended: lawOf(mended ?? defaults.law(back, back)),
-    stops: stops ?? (rollout && defaults.share(`rollout.${rollout}.stops`, `rollout.${rollout}.stops`)),
+    found: isDark ? detection(undefined) : lawOf(found ?? defaults.law(preset("found"))),
+    mended: lawOf(mended ?? defaults.law(back)),
+    stops: stops ?? (rollout && defaults.share(`rollout.${rollout}.stops`)),
     mending: RECOVERY_PHASES[kind] ?? "manualRecovery",
     losesData: false,
   };

@@ -37,8 +37,8 @@ export const standby = section({
   spec({ standby: written }: Document, { defaults }): StandbySpec {
     const given = typeof written === "object" ? written : {};
     const kind = () => (typeof written === "string" ? written : defaults.word("standby", "standby.kind"));
-    const latent = given.latent ?? defaults.share("standby.latent", "standby.latent");
-    const test = given.test ?? (latent > 0 ? defaults.law("standby.test", "standby.test") : "immediate");
+    const latent = given.latent ?? defaults.share("standby.latent");
+    const test = given.test ?? (latent > 0 ? defaults.law("standby.test") : "immediate");
     return {
       factor: given.factor ?? defaults.share("standby.factor", `standby.${kind()}.factor`),
       latent,

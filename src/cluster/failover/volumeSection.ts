@@ -56,8 +56,8 @@ export const volume = section({
     const given = typeof written === "string" ? { kind: written } : written;
     const timed = (step: "detach" | "attach") =>
       lawOf(given[step] ?? defaults.law(`volume.${step}`, `volume.${given.kind}.${step}`));
-    const log = given.log ?? defaults.data("volume.log", "volume.log");
-    const rate = () => given.replay ?? defaults.dataRate("volume.replay", "volume.replay");
+    const log = given.log ?? defaults.data("volume.log");
+    const rate = () => given.replay ?? defaults.dataRate("volume.replay");
     return {
       detach: timed("detach"),
       attach: timed("attach"),

@@ -78,8 +78,8 @@ export const maintenance = section({
       const rolling = said.rolling ?? kind !== "standstill";
       return {
         origin: kind,
-        every: lawOf(every ?? defaults.law(preset("every"), preset("every"))),
-        takes: lawOf(takes ?? defaults.law(preset("takes"), preset("takes"))),
+        every: lawOf(every ?? defaults.law(preset("every"))),
+        takes: lawOf(takes ?? defaults.law(preset("takes"))),
         moves: moves === undefined ? undefined : lawOf(moves),
         window: window === undefined ? undefined : lawOf(window),
         atOnce: said.atOnce ?? (rolling ? defaults.count(preset("atOnce"), "operations.maintenanceAtOnce") : 1),
@@ -130,43 +130,28 @@ function needless(
 ): Finding[] {
   if (rolling) return [];
   const message = "is for work on one node after another; here everything stops at once";
-  return [
-    ...(moves === undefined ? [] : [{ path: [...path, "moves"], message }]),
-    ...(window === undefined ? [] : [{ path: [...path, "window"], message }]),
-    ...(atOnce === undefined ? [] : [{ path: [...path, "atOnce"], message }]),
-    ...(quiet ? [{ path: [...path, "quiet"], message }] : []),
-    ...(replaces === undefined ? [] : [{ path: [...path, "replaces"], message }]),
-  ];
+  const fields = Object.entries({ moves, window, atOnce, quiet: quiet || undefined, replaces });
+  return fields.filter(([, value]) => value !== undefined).map(([key]) => ({ path: [...path, key], message }));
 }
 
 function strangers({ replaces = [] }: Written, path: PathPart[], { modes }: About): Finding[] {
-  return replaces.flatMap((name, i) =>
-    modes.includes(name)
-      ? []
-      : [
-          {
-            path: [...path, "replaces", i],
-            message: `${quote(name)} is no way in which a node fails`,
-            suggestion: nearest(name, modes),
-          },
-        ],
-  );
+  return replaces.flatMap((name, i) => {
+    if (modes.includes(name)) return [];
+    const message = `${quote(name)} is no way in which a node fails`;
+    return [{ path: [...path, "replaces", i], message, suggestion: nearest(name, modes) }];
+  });
 }
 
 /** Planned work for which everything stops at once, as what else does so. */
 export const standstills = (all: readonly MaintenanceSpec[] = []): DisruptionSpec[] =>
-  all.flatMap(({ rolling, origin, every, takes }) =>
-    rolling
-      ? []
-      : [
-          {
-            origin,
-            disruption: "application" as const,
-            every,
-            found: immediate(),
-            mended: takes,
-            mending: "planned" as const,
-            losesData: false,
-          },
-        ],
-  );
+  all
+    .filter(({ rolling }) => !rolling)
+    .map(({ origin, every, takes }) => ({
+      origin,
+      disruption: "application",
+      every,
+      found: immediate(),
+      mended: takes,
+      mending: "planned",
+      losesData: false,
+    }));

@@ -98,7 +98,7 @@ export const commonCause = section({
 export function betaOf({ commonCause: written }: Document, defaults: Defaults): number {
   if (!written) return 0;
   if (written.beta !== undefined) return written.beta;
-  return written.every === undefined ? defaults.share("commonCause.beta", "commonCause.beta") : 0;
+  return written.every === undefined ? defaults.share("commonCause.beta") : 0;
 }
 
 const sharesFailures = ({ classes }: Whole) => classes.some(({ modes }) => modes.some(({ beta = 0 }) => beta > 0));

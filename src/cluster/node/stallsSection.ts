@@ -37,7 +37,7 @@ export const stalls = section({
       every: lifeOf(written.every).mean,
       lasts: lawOf(written.lasts),
       kind: written.kind ?? "freeze",
-      rejoin: lawOf(written.rejoin ?? defaults.law("stalls.rejoin", "stalls.rejoin")),
+      rejoin: lawOf(written.rejoin ?? defaults.law("stalls.rejoin")),
       detection: platform ? undefined : detection(undefined),
     },
   findings({ stalls: written }: Document): Finding[] {

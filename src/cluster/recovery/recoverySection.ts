@@ -164,9 +164,9 @@ function recoveryOf(document: Document, ground: Ground): RecoverySpec {
   const { defaults } = ground;
   const third = thirdDomain(document);
   const timed = (field: "detect" | "manual" | "comeBack"): Law =>
-    lawOf(written[field] ?? defaults.law(`recovery.${field}`, `recovery.${field}`));
+    lawOf(written[field] ?? defaults.law(`recovery.${field}`));
   const { declare, declareByHand } = written;
-  const byPeople = () => defaults.law("recovery.declare", "recovery.declare");
+  const byPeople = () => defaults.law("recovery.declare");
   return {
     detect: timed("detect"),
     declare: declare === "automatic" ? lawOf("immediate") : lawOf(declare ?? byPeople()),
@@ -209,21 +209,18 @@ function stepsOf({ recovery, sites, architecture }: Document, { design, defaults
 const hasNeighbours = (sites: Document["sites"]): boolean =>
   ["region", "zone"].includes(sites?.find((site) => nodesIn(site) > 0)?.kind ?? "site");
 
-const LN_2 = Math.LN2;
-
 /**
  * The share of what worked at the last test that still does at a disaster, which comes at any time between two tests: the mean of
  * 2^(−age/halfLife) over ages from 0 to `every`, (1 − e^(−x))/x with x = ln 2 · every/halfLife.
  */
 function keptBetweenTests({ every, halfLife }: NonNullable<Written["tests"]>, defaults: Defaults): number {
-  const half = halfLife ?? defaults.seconds("recovery.tests.halfLife", "recovery.tests.halfLife");
-  const x = (LN_2 * every) / half;
+  const half = halfLife ?? defaults.seconds("recovery.tests.halfLife");
+  const x = (Math.LN2 * every) / half;
   return x < 1e-6 ? 1 : (1 - exp(-x)) / x;
 }
 
 function failbackOf(written: Written["failback"], defaults: Defaults): RecoverySpec["failback"] {
   if (written === "never") return undefined;
-  const timed = (field: "after" | "takes") =>
-    lawOf(written?.[field] ?? defaults.law(`recovery.failback.${field}`, `recovery.failback.${field}`));
+  const timed = (field: "after" | "takes") => lawOf(written?.[field] ?? defaults.law(`recovery.failback.${field}`));
   return { after: timed("after"), takes: timed("takes") };
 }

@@ -105,17 +105,17 @@ export const backup = section({
     const shipped = typeof logs === "number" ? { every: logs } : logs;
     return {
       isKept: asked !== undefined || corruption !== undefined,
-      every: written.every ?? defaults.seconds("backup.every", "backup.every"),
-      takes: written.takes ?? defaults.seconds("backup.takes", "backup.takes"),
+      every: written.every ?? defaults.seconds("backup.every"),
+      takes: written.takes ?? defaults.seconds("backup.takes"),
       logs: shipped && {
         every: shipped.every,
-        takes: shipped.takes ?? defaults.seconds("backup.logs.takes", "backup.logs.takes"),
+        takes: shipped.takes ?? defaults.seconds("backup.logs.takes"),
       },
       snapshots: written.snapshots,
       domain: place === undefined ? undefined : domainNames(sites).indexOf(place),
-      declare: lawOf(written.declare ?? defaults.law("backup.declare", "backup.declare")),
-      provision: lawOf(written.provision ?? defaults.law("backup.provision", "backup.provision")),
-      restore: lawOf(written.restore ?? defaults.law("backup.restore", "backup.restore")),
+      declare: lawOf(written.declare ?? defaults.law("backup.declare")),
+      provision: lawOf(written.provision ?? defaults.law("backup.provision")),
+      restore: lawOf(written.restore ?? defaults.law("backup.restore")),
       ...(written.success !== undefined && { success: written.success }),
     };
   },

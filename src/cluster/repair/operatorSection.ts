@@ -33,9 +33,9 @@ export const operator = section({
   spec({ operator: written }: Document, { defaults, detection }): OperatorSpec | undefined {
     return (
       written && {
-        error: written.error ?? defaults.share("operator.error", "operator.error"),
+        error: written.error ?? defaults.share("operator.error"),
         detection: detection(written.detection),
-        repair: lawOf(written.repair ?? defaults.law("operator.repair", "operator.repair")),
+        repair: lawOf(written.repair ?? defaults.law("operator.repair")),
       }
     );
   },

@@ -113,7 +113,7 @@ export const replication = section({
 function usual({ state, recovery }: Document, { design, defaults }: Ground): WrittenReplication | undefined {
   if (state === "stateless" || !spansSites(design)) return undefined;
   if (servesEverywhere(design)) return { mode: "async" };
-  return { mode: "async", lag: recovery?.lag ?? defaults.law("recovery.lag", "recovery.lag") };
+  return { mode: "async", lag: recovery?.lag ?? defaults.law("recovery.lag") };
 }
 
 /**

@@ -164,10 +164,10 @@ function failureOf(
 ): DomainFailure | undefined {
   if (domain.fails === false) return undefined;
   const preset = (field: string) => `site.${kind}.${field}`;
-  const timed = (field: "repair" | "restart") => lawOf(domain[field] ?? defaults.law(preset(field), preset(field)));
+  const timed = (field: "repair" | "restart") => lawOf(domain[field] ?? defaults.law(preset(field)));
   const hasOwnRepair = defaults.has(preset("repair"));
   return {
-    life: lifeOf(domain.life ?? defaults.life(preset("life"), preset("life"))),
+    life: lifeOf(domain.life ?? defaults.life(preset("life"))),
     repair: hasOwnRepair ? timed("repair") : repair(domain.repair).repair,
     detection: detection(domain.detection),
     restart: timed("restart"),

@@ -152,8 +152,8 @@ function downOf({ kind, down }: Written, defaults: Defaults): StorageSpec["down"
   const preset = `storage.${kind}.out`;
   const out = down.out ?? (defaults.has(preset) ? defaults.law("storage.down.out", preset) : "never");
   return {
-    every: lifeOf(down.every ?? defaults.life("storage.down.every", "storage.down.every")),
-    lasts: lawOf(down.lasts ?? defaults.law("storage.down.lasts", "storage.down.lasts")),
+    every: lifeOf(down.every ?? defaults.life("storage.down.every")),
+    lasts: lawOf(down.lasts ?? defaults.law("storage.down.lasts")),
     out: out === "never" ? undefined : lawOf(out),
   };
 }

@@ -26,7 +26,7 @@ type Whole = { readonly cascade?: CascadeSpec | undefined };
 export const cascade = section({
   schema,
   spec: ({ cascade: written }: Document, { defaults }): CascadeSpec | undefined =>
-    written && { power: written.power ?? defaults.count("cascade.power", "cascade.power") },
+    written && { power: written.power ?? defaults.count("cascade.power") },
   warnings({ cascade: asked }: Whole, { architecture, design, designsThat }) {
     if (!asked || design.sharesLoad || spansSites(design)) return [];
     const text = `cascade: changes nothing in ${architecture}, where no node takes on work beside its own; nodes share it in ${designsThat(({ sharesLoad }) => sharesLoad).join(", ")}`;

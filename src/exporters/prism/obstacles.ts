@@ -3,28 +3,7 @@ import { quorumObstacles } from "./quorumObstacles.js";
 
 /** What of a plant a model of counters cannot say, a clause each; empty when it can say all. */
 export function obstacles(plant: Plant): string[] {
-  const {
-    classes,
-    slots,
-    standby,
-    rebuild,
-    commonCause,
-    membership,
-    sites,
-    storage,
-    replication,
-    operator,
-    cascade,
-    autoscaling,
-    disruptions = [],
-    maintenance = [],
-    workingHours,
-    spareParts,
-    restart,
-    stragglers,
-    pattern,
-    load,
-  } = plant;
+  const { classes, slots, standby, commonCause, membership } = plant;
   const present = classes.filter(({ count }) => count > 0);
   const modes = present.flatMap((kind) => kind.modes);
   const found: string[] = [];
@@ -42,21 +21,21 @@ export function obstacles(plant: Plant): string[] {
   }
   if (membership) found.push(...quorumObstacles(plant, membership));
   if (plant.room !== undefined) found.push("a node holds several slots, and counters do not say which lie together");
-  if (sites) found.push("nodes are in failure domains, and counters do not say in which");
-  if (disruptions.length > 0) found.push("the whole service may be stopped at once, or its data spoilt");
-  if (maintenance.length > 0) found.push("nodes are taken down by plan");
-  if (pattern && load) found.push("the demand changes over day and year");
-  if (workingHours) found.push("crews go home");
-  if (spareParts) found.push("spare parts may run out");
-  if (storage) found.push("storage fails and loses data by itself");
+  if (plant.sites) found.push("nodes are in failure domains, and counters do not say in which");
+  if (plant.disruptions?.length) found.push("the whole service may be stopped at once, or its data spoilt");
+  if (plant.maintenance?.length) found.push("nodes are taken down by plan");
+  if (plant.pattern && plant.load) found.push("the demand changes over day and year");
+  if (plant.workingHours) found.push("crews go home");
+  if (plant.spareParts) found.push("spare parts may run out");
+  if (plant.storage) found.push("storage fails and loses data by itself");
   if (commonCause?.perNode !== undefined) found.push("a common cause takes some of the nodes");
-  if (cascade) found.push("nodes fail more often when they carry more");
-  if (autoscaling) found.push("the launch of a new node may be refused");
-  if (operator) found.push("a repair may take another node down");
-  if (replication) found.push("writes wait for a copy, or do not");
-  if (restart) found.push("all slots do one job, which has to begin again");
-  if (stragglers) found.push("nodes slow down without failing");
-  if (rebuild) found.push("a lost server is rebuilt from its backup");
+  if (plant.cascade) found.push("nodes fail more often when they carry more");
+  if (plant.autoscaling) found.push("the launch of a new node may be refused");
+  if (plant.operator) found.push("a repair may take another node down");
+  if (plant.replication) found.push("writes wait for a copy, or do not");
+  if (plant.restart) found.push("all slots do one job, which has to begin again");
+  if (plant.stragglers) found.push("nodes slow down without failing");
+  if (plant.rebuild) found.push("a lost server is rebuilt from its backup");
   const nodes = present.reduce((sum, { count }) => sum + count, 0);
   if (standby.latent > 0 && nodes > slots) found.push("failures of idle spares may stay unseen");
   const repairs = [...modes, ...(commonCause ? [commonCause] : [])];

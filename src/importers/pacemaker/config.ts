@@ -1,6 +1,7 @@
 import { counted, said } from "../../input/format/said.js";
 import { Block } from "../../input/source/block.js";
 import { placeText, type Source, Unreadable } from "../../input/source/source.js";
+import { MAX_RING_NODES } from "../../platforms/corosync.js";
 import { hostsOf, isCorosyncConf, nodesOf, type Ring, ringFindings, ringIn, timesOf } from "../corosync/ring.js";
 import type { Format } from "../description/format.js";
 import { grouped } from "../description/lists.js";
@@ -70,15 +71,12 @@ function ringBelow(cib: Cib, notes: Notes): Ring {
   return { file: cib, version: /openais/i.test(stack) ? 1 : /^[01]\./.test(release) ? 2 : 3, stray: [] };
 }
 
-/** PROCESSOR_COUNT_MAX of Corosync. */
-const MOST_NODES = 384;
-
 function clusterOf(ring: Ring, cib: Cib | undefined, notes: Notes): Service {
   const named = nodesIn(cib);
   const inCib = named.length > 0 ? { value: named.length, why: "nodes", at: cib!.all("node")[0]!.at } : undefined;
   const nodes = nodesOf(ring, notes) ?? inCib ?? assumed(2, "2 nodes, as the file does not count them");
   const { at } = cib ?? ring.file;
-  if (nodes.value > MOST_NODES) throw new Unreadable(nodes.at ?? at, `a ring has at most ${MOST_NODES} nodes`);
+  if (nodes.value > MAX_RING_NODES) throw new Unreadable(nodes.at ?? at, `a ring has at most ${MAX_RING_NODES} nodes`);
   const told =
     nodes.value === 1 ? oneNode(nodes, cib) : cib ? managed(ring, cib, nodes, notes) : bare(ring, nodes, notes);
   return {

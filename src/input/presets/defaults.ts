@@ -12,23 +12,24 @@ import type { Catalogue, Preset } from "./presets.js";
 export interface Defaults {
   readonly assumptions: readonly Assumption[];
   has(preset: string): boolean;
-  law(what: string, preset: string): LawNotation;
-  life(what: string, preset: string): LawNotation;
-  seconds(what: string, preset: string): number;
-  share(what: string, preset: string): number;
+  /** In this method and those below, `what` names the field in reports, and `preset` defaults to that name. */
+  law(what: string, preset?: string): LawNotation;
+  life(what: string, preset?: string): LawNotation;
+  seconds(what: string, preset?: string): number;
+  share(what: string, preset?: string): number;
   /** Events per second. */
-  rate(what: string, preset: string): number;
-  word(what: string, preset: string): string;
-  flag(what: string, preset: string): boolean;
+  rate(what: string, preset?: string): number;
+  word(what: string, preset?: string): string;
+  flag(what: string, preset?: string): boolean;
   /** Bytes, and bytes a second. */
-  data(what: string, preset: string): number;
-  dataRate(what: string, preset: string): number;
+  data(what: string, preset?: string): number;
+  dataRate(what: string, preset?: string): number;
   /** A whole number, 0 or more. */
-  count(what: string, preset: string): number;
+  count(what: string, preset?: string): number;
   /** What a preset is by its nature: nothing that could be otherwise, and so no assumption. Undefined where there is none. */
   nature(preset: string): unknown;
   /** +Infinity when unlimited. */
-  crews(what: string, preset: string): number;
+  crews(what: string, preset?: string): number;
 }
 
 const aWord = z.string();
@@ -38,9 +39,9 @@ const aCount = z.int().min(0);
 /** Defaults from `catalogue`. Its methods throw an Error when a preset is missing or not of its kind: then the presets are broken. */
 export function defaultsFrom(catalogue: Catalogue): Defaults {
   const given = new Map<string, Assumption>();
-  const use = <T>(what: string, id: string, schema: z.ZodType<T>, words: (value: T) => string): T => {
-    const { value, told } = readOnce(presetOf(catalogue, id), schema, words);
-    if (told) given.set(`${what} ${id}`, { what, ...told });
+  const use = <T>(what: string, id: string | undefined, schema: z.ZodType<T>, words: (value: T) => string): T => {
+    const { value, told } = readOnce(presetOf(catalogue, id ?? what), schema, words);
+    if (told) given.set(`${what} ${id ?? what}`, { what, ...told });
     return value;
   };
   return {

@@ -17,7 +17,10 @@ export const fencing = section({
   schema,
   reads: ["node", "nodeClasses", "quorum", "network"],
   spec: ({ fencing: written }: FencingDocument, ground) => fencingOf(written, ground),
-  findings: (document: FencingDocument, { modes }) => fencingFindings(document, modes),
+  findings: (document: FencingDocument, { modes }) => [
+    ...failsWithFindings(document, modes),
+    ...watchdogFindings(document),
+  ],
   delays: ({ fencing: asked }: Whole) => (asked ? [asked.reboot, ...(asked.success < 1 ? [asked.confirm] : [])] : []),
 });
 
@@ -26,11 +29,6 @@ export interface FencingDocument {
   readonly fencing?: WrittenFencing | undefined;
   readonly quorum?: WrittenQuorum | undefined;
   readonly network?: WrittenNetwork | undefined;
-}
-
-/** What of fencing cannot be: failure modes that nobody has, options that exclude one another. */
-function fencingFindings(document: FencingDocument, modes: readonly string[]): Finding[] {
-  return [...failsWithFindings(document, modes), ...watchdogFindings(document)];
 }
 
 function failsWithFindings({ fencing }: FencingDocument, named: readonly string[]): Finding[] {
@@ -77,15 +75,14 @@ function watchdogFindings({ fencing, quorum, network }: FencingDocument): Findin
 function fencingOf(fencing: WrittenFencing | undefined, { defaults, manual }: Ground): FencingSpec | undefined {
   if (fencing === undefined) return undefined;
   if (fencing.watchdog !== undefined) return selfFencing(fencing, defaults, manual);
-  const law = (field: "delay" | "action" | "reboot"): Law =>
-    lawOf(fencing[field] ?? defaults.law(`fencing.${field}`, `fencing.${field}`));
+  const law = (field: "delay" | "action" | "reboot"): Law => lawOf(fencing[field] ?? defaults.law(`fencing.${field}`));
   const delay = law("delay");
   return {
     delay,
     delayIfServing: fencing.delayIfServing === undefined ? delay : lawOf(fencing.delayIfServing),
     action: law("action"),
-    success: fencing.success ?? defaults.share("fencing.success", "fencing.success"),
-    attempts: fencing.attempts ?? defaults.count("fencing.attempts", "fencing.attempts"),
+    success: fencing.success ?? defaults.share("fencing.success"),
+    attempts: fencing.attempts ?? defaults.count("fencing.attempts"),
     confirm: fencing.confirm === undefined ? manual() : lawOf(fencing.confirm),
     reboot: law("reboot"),
     failsWith: fencing.failsWith ?? [],
@@ -102,7 +99,7 @@ function selfFencing(fencing: WrittenFencing, defaults: Defaults, manual: () => 
     success: 1,
     attempts: 1,
     confirm: fencing.confirm === undefined ? manual() : lawOf(fencing.confirm),
-    reboot: lawOf(fencing.reboot ?? defaults.law("fencing.reboot", "fencing.reboot")),
+    reboot: lawOf(fencing.reboot ?? defaults.law("fencing.reboot")),
     failsWith: [],
     watchdog: watchdogOf(lawOf(fencing.watchdog!), fencing, defaults),
   };

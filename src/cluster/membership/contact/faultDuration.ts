@@ -7,15 +7,8 @@ import type { WireSpec } from "../../network/networkSpec.js";
  */
 export function startRepair(repair: Activity, draw: Choice, subject: number, wire: WireSpec): number | undefined {
   const { outcomes } = wire;
-  const outcome =
-    outcomes?.[
-      outcomes.length > 1
-        ? draw(
-            subject,
-            outcomes.map(({ share }) => share),
-          )
-        : 0
-    ];
+  const shares = outcomes && outcomes.length > 1 ? outcomes.map(({ share }) => share) : undefined;
+  const outcome = outcomes?.[shares ? draw(subject, shares) : 0];
   repair.start(subject, (outcome ?? wire).repair);
   return outcome?.timelines;
 }

@@ -1,14 +1,8 @@
 import type { Finding, PathPart } from "../../../input/diagnostics/problem.js";
-import type { WrittenNetwork } from "./networkSchema.js";
-
-interface Document {
-  readonly network?: WrittenNetwork | undefined;
-  readonly detection?: unknown;
-  readonly platform?: unknown;
-}
+import type { NetworkDocument } from "./networkSchema.js";
 
 /** What loss and latency of heartbeats say that cannot be, or would change nothing. */
-export function lossFindings(written: Document, nodes: number | undefined): Finding[] {
+export function lossFindings(written: NetworkDocument, nodes: number | undefined): Finding[] {
   return [
     ...placeFindings(written, nodes),
     ...shareFindings(written),
@@ -20,7 +14,7 @@ export function lossFindings(written: Document, nodes: number | undefined): Find
 /** Under loss, work grows with the square of the missed heartbeats; under bursts, memory does, and work with their cube. */
 const MAX_MISSES = { independent: 100_000, bursty: 1000 };
 
-function checkMisses({ network, detection }: Document): Finding[] {
+function checkMisses({ network, detection }: NetworkDocument): Finding[] {
   if ((network?.loss ?? network?.latency) === undefined || !isByHeartbeats(detection)) return [];
   const { misses } = (detection as { heartbeat: { misses: number } }).heartbeat;
   const limit = typeof network?.loss === "object" ? MAX_MISSES.bursty : MAX_MISSES.independent;
@@ -30,7 +24,7 @@ function checkMisses({ network, detection }: Document): Finding[] {
 }
 
 /** Both are about heartbeats, of nodes that have others. */
-function placeFindings({ network, detection, platform }: Document, nodes: number | undefined): Finding[] {
+function placeFindings({ network, detection, platform }: NetworkDocument, nodes: number | undefined): Finding[] {
   const asked = (["loss", "latency"] as const).filter((field) => network?.[field] !== undefined);
   return asked.flatMap((field): Finding[] => {
     const path: PathPart[] = ["network", field];
@@ -45,7 +39,7 @@ function placeFindings({ network, detection, platform }: Document, nodes: number
   });
 }
 
-function shareFindings({ network }: Document): Finding[] {
+function shareFindings({ network }: NetworkDocument): Finding[] {
   const loss = network?.loss;
   if (loss === undefined) return [];
   const path: PathPart[] = ["network", "loss"];
@@ -80,7 +74,7 @@ function shareFindings({ network }: Document): Finding[] {
   return found;
 }
 
-function latencyFindings({ network }: Document): Finding[] {
+function latencyFindings({ network }: NetworkDocument): Finding[] {
   if (network?.jitter === undefined) return [];
   const { latency, jitter } = network;
   const path: PathPart[] = ["network", "jitter"];

@@ -1,19 +1,15 @@
 import { knownName } from "../../../input/diagnostics/knownName.js";
 import { type Finding, type PathPart, quote } from "../../../input/diagnostics/problem.js";
-import type { WrittenNetwork } from "./networkSchema.js";
-
-interface Document {
-  readonly network?: WrittenNetwork | undefined;
-}
+import type { NetworkDocument } from "./networkSchema.js";
 
 /** Beyond this many racks a link between every two is more than anybody builds. */
 const MESH = 8;
 
 /** The racks of a network by name; one where it names none. */
-export const racksOf = ({ network }: Document): string[] => network?.racks?.map(({ name }) => name) ?? ["rack"];
+export const racksOf = ({ network }: NetworkDocument): string[] => network?.racks?.map(({ name }) => name) ?? ["rack"];
 
 /** Racks that hold other nodes than there are, or are called alike. */
-export function rackFindings(written: Document, nodes: number | undefined): Finding[] {
+export function rackFindings(written: NetworkDocument, nodes: number | undefined): Finding[] {
   const racks = written.network?.racks;
   if (racks === undefined) return [];
   const found: Finding[] = [];
@@ -36,7 +32,7 @@ export function rackFindings(written: Document, nodes: number | undefined): Find
 }
 
 /** Links that are missing, or join racks that nobody knows. */
-export function linkFindings(written: Document): Finding[] {
+export function linkFindings(written: NetworkDocument): Finding[] {
   const { network } = written;
   if (network === undefined) return [];
   const names = racksOf(written);

@@ -61,7 +61,7 @@ function linksOf(network: WrittenNetwork, names: readonly string[], defaults: De
 export function wireOf({ life, repair }: WrittenWire, kind: string, defaults: Defaults, of = "network"): WireSpec {
   const name = `${of}.${kind}`;
   return {
-    life: lifeOf(life ?? defaults.life(`${name}.life`, `${name}.life`)),
-    repair: lawOf(repair ?? defaults.law(`${name}.repair`, `${name}.repair`)),
+    life: lifeOf(life ?? defaults.life(`${name}.life`)),
+    repair: lawOf(repair ?? defaults.law(`${name}.repair`)),
   };
 }

@@ -128,3 +128,10 @@ export const network = block({
 }).describe("Racks and links: which nodes reach one another.");
 
 export type WrittenNetwork = z.output<typeof network>;
+
+/** The fields of a scenario that the network checks read. */
+export interface NetworkDocument {
+  readonly network?: WrittenNetwork | undefined;
+  readonly detection?: unknown;
+  readonly platform?: unknown;
+}

@@ -4,15 +4,8 @@ import type { NetworkSpec, WireSpec } from "../networkSpec.js";
 import { lossFindings } from "./lossChecks.js";
 import { linkFindings, rackFindings } from "./networkChecks.js";
 import { networkOf } from "./networkOf.js";
-import { network as schema, type WrittenNetwork } from "./networkSchema.js";
+import { type NetworkDocument, network as schema } from "./networkSchema.js";
 import { partitionFindings } from "./partitionChecks.js";
-
-/** What the checks of a network read of a scenario. */
-type Document = {
-  readonly network?: WrittenNetwork | undefined;
-  readonly detection?: unknown;
-  readonly platform?: unknown;
-};
 
 type Whole = {
   readonly nodes: number;
@@ -26,8 +19,8 @@ type Whole = {
 export const network = section({
   schema,
   reads: ["nodes", "nodeClasses", "architecture"],
-  spec: ({ network: written }: Document, ground) => networkOf(written, ground),
-  findings: (document: Document, { nodes }: About): Finding[] => [
+  spec: ({ network: written }: NetworkDocument, ground) => networkOf(written, ground),
+  findings: (document: NetworkDocument, { nodes }: About): Finding[] => [
     ...rackFindings(document, nodes),
     ...linkFindings(document),
     ...partitionFindings(document, nodes),

@@ -1,13 +1,9 @@
 import { nearest } from "../../../input/diagnostics/nearest.js";
 import { type Finding, type PathPart, quote } from "../../../input/diagnostics/problem.js";
 import { against, bridged, isDrawn, middleOf, onRing, type Sides } from "../partitions.js";
-import type { WrittenNetwork } from "./networkSchema.js";
+import type { NetworkDocument, WrittenNetwork } from "./networkSchema.js";
 
 type WrittenPartition = NonNullable<WrittenNetwork["partitions"]>[number];
-interface Document {
-  readonly network?: WrittenNetwork | undefined;
-}
-
 type Field = "between" | "racks" | "nodes";
 
 /** On a ring every node stands for itself, and who reaches whom is a matter of every two. */
@@ -24,7 +20,7 @@ const NAMES: Readonly<Record<WrittenPartition["kind"], readonly Field[]>> = {
 };
 
 /** What partitions say that cannot be: nodes and racks nobody knows, sides nobody is on, kinds that do not take them. */
-export function partitionFindings({ network }: Document, nodes: number | undefined): Finding[] {
+export function partitionFindings({ network }: NetworkDocument, nodes: number | undefined): Finding[] {
   const racks = network?.racks ?? [{ name: "rack", nodes: nodes ?? 0 }];
   const names = racks.map(({ name }) => name);
   return (network?.partitions ?? []).flatMap((partition, i) => {

@@ -1,3 +1,4 @@
+import { majority } from "../majority.js";
 import type { VotequorumRules } from "./votequorumRules.js";
 import { Standing, type VotequorumWorld } from "./votequorumWorld.js";
 
@@ -89,7 +90,7 @@ export function recalculate(
   }
   const total = present + (world.hasDevice[node] === 1 && device ? device.votes : 0);
   const shrunk = rules.allowDownscale ? Math.max(rules.expected, members) : members;
-  const needed = Math.max(majorityOf(byMembers ? shrunk : highest), majorityOf(total));
+  const needed = Math.max(majority(byMembers ? shrunk : highest), majority(total));
   world.quorum[node] = mayDecrease ? needed : Math.max(needed, world.quorum[node]!);
   if (rules.twoNode && members <= 2) world.quorum[node] = 1;
   if (byMembers) {
@@ -99,8 +100,6 @@ export function recalculate(
   }
   judge(rules, world, node, total);
 }
-
-const majorityOf = (votes: number): number => Math.floor((votes + 2) / 2);
 
 /** Votes a node counts: those of the members it has heard and, when qnetd gave them to it, the device's. */
 export function votesSeen({ nodes, votes, device }: VotequorumRules, world: VotequorumWorld, node: number): number {

@@ -156,7 +156,7 @@ function namesFound(
   else if (autoTieBreaker !== undefined) known(["quorum", "autoTieBreaker"], autoTieBreaker);
   if (typeof device !== "object") return found;
   if (device.tieBreaker !== undefined) known(["quorum", "device", "tieBreaker"], device.tieBreaker);
-  const racks = written.network?.racks?.map(({ name }) => name) ?? ["rack"];
+  const racks = racksOf(written);
   if (device.rack !== undefined && !racks.includes(device.rack)) {
     const message = `no rack is called ${quote(device.rack)}; there are ${racks.join(", ")}`;
     found.push({ path: ["quorum", "device", "rack"], message, suggestion: nearest(device.rack, racks) });

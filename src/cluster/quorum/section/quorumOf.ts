@@ -1,6 +1,7 @@
 import { lawOf } from "../../../input/distributions/law.js";
 import type { Defaults } from "../../../input/presets/defaults.js";
 import { immediate } from "../../../kernel/distributions/immediate.js";
+import { racksOf } from "../../network/section/networkChecks.js";
 import { wireOf } from "../../network/section/networkOf.js";
 import type { WrittenNetwork } from "../../network/section/networkSchema.js";
 import type { Ground } from "../../section.js";
@@ -17,7 +18,7 @@ export function quorumOf(
   const votes = votesOf(network);
   if (quorum === undefined && votes === undefined) return undefined;
   const written: QuorumBlock = typeof quorum === "string" ? { policy: quorum } : (quorum ?? {});
-  const names = network?.racks?.map(({ name }) => name) ?? ["rack"];
+  const names = racksOf({ network });
   const policy = written.policy ?? "majority";
   const whenLost = written.noQuorumPolicy ?? (policy === "none" ? "ignore" : lostWord(defaults));
   const stops = policy !== "none" && whenLost === "stop";
@@ -25,13 +26,13 @@ export function quorumOf(
     policy,
     commits: false,
     whenLost,
-    stop: lawOf(written.stop ?? (stops ? defaults.law("quorum.stop", "quorum.stop") : "immediate")),
+    stop: lawOf(written.stop ?? (stops ? defaults.law("quorum.stop") : "immediate")),
     votes,
     tieBreaker: written.tieBreaker === undefined ? undefined : names.indexOf(written.tieBreaker),
     witness: witnessOf(written.witness ?? deviceWitness(written.device, nodes), names, domainNames(sites), defaults),
     ...(policy === "autopilot" && {
       autopilot: {
-        stable: lawOf(written.stabilization ?? defaults.law("quorum.stabilization", "quorum.stabilization")),
+        stable: lawOf(written.stabilization ?? defaults.law("quorum.stabilization")),
         redundancyZones: written.redundancyZones ?? false,
       },
     }),
@@ -40,7 +41,7 @@ export function quorumOf(
 }
 
 function lostWord(defaults: Defaults): "stop" | "freeze" | "ignore" {
-  const word = defaults.word("quorum.noQuorumPolicy", "quorum.noQuorumPolicy");
+  const word = defaults.word("quorum.noQuorumPolicy");
   return word === "freeze" || word === "ignore" ? word : "stop";
 }
 
@@ -73,7 +74,7 @@ type WrittenDevice = QuorumBlock["device"];
 function votequorumOf(written: QuorumBlock, defaults: Defaults): VotequorumSpec {
   const { twoNode, waitForAll, autoTieBreaker, lastManStanding, lastManStandingWindow, allowDownscale } = written;
   const window = (): NonNullable<typeof lastManStandingWindow> =>
-    lastManStandingWindow ?? defaults.law("quorum.lastManStandingWindow", "quorum.lastManStandingWindow");
+    lastManStandingWindow ?? defaults.law("quorum.lastManStandingWindow");
   const device = blockOf(written.device);
   return {
     ...(twoNode !== undefined && { twoNode }),

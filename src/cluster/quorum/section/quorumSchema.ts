@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { law, life } from "../../../input/distributions/lawNotation.js";
+import { law } from "../../../input/distributions/lawNotation.js";
 import { block, count } from "../../../input/document/fields.js";
 import { name } from "../../../input/document/name.js";
 import { wire } from "../../network/section/networkSchema.js";
@@ -20,8 +20,7 @@ const device = z
         .optional()
         .describe("Whose group wins between equals: the lowest node's unless told."),
       kind: z.enum(["node", "disk", "cloud"]).optional().describe("What it runs on; decides how it fails unless told."),
-      life: life.optional().describe("Time until it fails."),
-      repair: law.optional().describe("Until it works again."),
+      ...wire,
       rack: z.string().optional().describe("The rack it stands in; without it, a place of its own that all reach."),
     }),
   ])

@@ -2,7 +2,7 @@ import type { NetworkSpec } from "../../network/networkSpec.js";
 import { section, type Warning } from "../../section.js";
 import { domainsAround, type SitesSpec } from "../../site/sitesSpec.js";
 import type { QuorumSpec } from "../quorumSpec.js";
-import { type QuorumDocument, quorumFindings } from "./quorumChecks.js";
+import { quorumFindings } from "./quorumChecks.js";
 import { quorumOf } from "./quorumOf.js";
 import { quorum as schema } from "./quorumSchema.js";
 
@@ -18,7 +18,7 @@ type Whole = {
 export const quorum = section({
   schema,
   reads: ["network", "sites", "nodes", "nodeClasses", "architecture"],
-  spec: (document: QuorumDocument, ground) => quorumOf(document, ground),
+  spec: quorumOf,
   findings: quorumFindings,
   /** What lets two groups go on, or keeps every group from going on. */
   warnings(spec: Whole, { design, onPlatform }) {

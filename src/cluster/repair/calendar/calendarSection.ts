@@ -45,11 +45,11 @@ export const workingHours = section({
   spec({ workingHours: written, objectives, downtimeCost }: Document, { defaults }): CalendarSpec | undefined {
     if (written === undefined) return undefined;
     const preset = (field: string) => `workingHours.${field}`;
-    const days = written.days ?? defaults.count(preset("days"), preset("days"));
-    const holidays = written.holidays ?? defaults.count(preset("holidays"), preset("holidays"));
+    const days = written.days ?? defaults.count(preset("days"));
+    const holidays = written.holidays ?? defaults.count(preset("holidays"));
     return {
       days,
-      hours: written.hours ?? defaults.seconds(preset("hours"), preset("hours")),
+      hours: written.hours ?? defaults.seconds(preset("hours")),
       holiday: Math.min(1, holidays / (days * WEEKS_A_YEAR)),
       ...((objectives?.hours !== undefined || objectives?.days !== undefined) && { runsAlways: true }),
       ...(downtimeCost?.profile?.windows.some(isWeekly) && { prices: downtimeCost.profile }),

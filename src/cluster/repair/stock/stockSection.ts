@@ -38,8 +38,8 @@ export const spareParts = section({
   spec({ spareParts: written }: Document, { defaults }): StockSpec | undefined {
     return (
       written && {
-        parts: written.stock ?? defaults.count("spareParts.stock", "spareParts.stock"),
-        reorder: lawOf(written.reorder ?? defaults.law("spareParts.reorder", "spareParts.reorder")),
+        parts: written.stock ?? defaults.count("spareParts.stock"),
+        reorder: lawOf(written.reorder ?? defaults.law("spareParts.reorder")),
       }
     );
   },

@@ -2,6 +2,7 @@ import type { z } from "zod";
 import { findings } from "../../../input/diagnostics/findings.js";
 import type { Assumption } from "../../../input/presets/assumption.js";
 import { type Catalogue, type Preset, presetText } from "../../../input/presets/presets.js";
+import { isObject } from "../../../kernel/collections.js";
 import { getOrCompute } from "../../../kernel/remembered.js";
 import { type PLATFORMS, type Platform, platformNamed } from "../../registry.js";
 import { clientsSettings, type HasClients } from "../clients/clientsSettings.js";
@@ -52,7 +53,7 @@ export function withDefaults<S extends object>(defaults: S, given: object): S {
   const filled: Record<string, unknown> = { ...(defaults as Tree) };
   for (const [name, value] of Object.entries(given)) {
     const below = (defaults as Tree)[name];
-    filled[name] = isTree(value) && isTree(below) ? withDefaults(below, value) : value;
+    filled[name] = isObject(value) && isObject(below) ? withDefaults(below, value) : value;
   }
   return filled as S;
 }
@@ -60,7 +61,7 @@ export function withDefaults<S extends object>(defaults: S, given: object): S {
 /** Every setting that has a value, by its dotted path: `ring.token`. */
 export function settingPaths(of: object, above = ""): string[] {
   return Object.entries(of).flatMap(([name, value]) =>
-    isTree(value) ? settingPaths(value, `${above}${name}.`) : [`${above}${name}`],
+    isObject(value) ? settingPaths(value, `${above}${name}.`) : [`${above}${name}`],
   );
 }
 
@@ -71,5 +72,3 @@ export function settingAssumptions(name: Platform, given: object, catalogue: Cat
     said.has(path) || grade === "given" ? [] : [{ what: path, value: presetText(value), grade, source, preset: id }],
   );
 }
-
-const isTree = (value: unknown): value is Tree => typeof value === "object" && value !== null;
