@@ -4,19 +4,11 @@ import { strikingOrder } from "../node/strikingOrder.js";
 /** Who comes to mend a node sometimes takes a working one down by mistake: the wrong machine, the wrong cable. */
 export const operator: ClusterPart = {
   name: "operator",
-  faults: ({ operator: spec }) =>
-    spec
-      ? [
-          {
-            name: "operator",
-            disruption: "node",
-            looksLike: "hostLoss",
-            detection: spec.detection,
-            repair: spec.repair,
-            needsCrew: false,
-          },
-        ]
-      : [],
+  faults({ operator: spec }) {
+    if (!spec) return [];
+    const { detection, repair } = spec;
+    return [{ name: "operator", disruption: "node", looksLike: "hostLoss", detection, repair, needsCrew: false }];
+  },
   build({ plant: { operator: spec }, faultOf }) {
     if (!spec) return undefined;
     const mistake = faultOf("operator");

@@ -13,7 +13,7 @@ export function repairsAtATime({ classes, workingHours }: ClusterSpec): number {
   const worked = workingHours ? shareWorked(workingHours) : 1;
   const ofMode = ({ life, repair, aroundTheClock }: FailureModeSpec) =>
     repair.mean / (aroundTheClock ? 1 : worked) / life.mean;
-  const ofNode = (modes: readonly FailureModeSpec[]) => sumBy(modes.filter(comesToThem), (mode) => ofMode(mode));
+  const ofNode = (modes: readonly FailureModeSpec[]) => sumBy(modes.filter(comesToThem), ofMode);
   return sumBy(classes, ({ count, modes }) => count * ofNode(modes));
 }
 

@@ -51,17 +51,8 @@ function placeFindings(
   return found;
 }
 
-function modeFindings({
-  mode,
-  lag,
-  writes,
-  link,
-  burst,
-  loss,
-  maxLag,
-  stall,
-  writeWithin,
-}: WrittenReplication): Finding[] {
+function modeFindings(written: WrittenReplication): Finding[] {
+  const { mode, lag, writes, link, burst, loss, maxLag, stall, writeWithin } = written;
   const [idle, why] = lags(mode)
     ? [{ stall, writeWithin }, "which waits for nobody"]
     : [{ lag, writes, link, burst, loss, maxLag }, "whose copy has every write"];

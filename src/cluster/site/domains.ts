@@ -27,20 +27,13 @@ interface Domains extends ClusterBench {
 export const domains: ClusterPart = {
   name: "domains",
   faults: ({ sites = [] }) =>
-    sites.flatMap(({ kind, fails }) =>
-      fails
-        ? [
-            {
-              name: kind,
-              disruption: DISRUPTION_OF[kind],
-              looksLike: "hostLoss",
-              detection: fails.detection,
-              repair: fails.restart,
-              needsCrew: false,
-            },
-          ]
-        : [],
-    ),
+    sites.flatMap(({ kind, fails }) => {
+      if (!fails) return [];
+      const { detection, restart: repair } = fails;
+      return [
+        { name: kind, disruption: DISRUPTION_OF[kind], looksLike: "hostLoss", detection, repair, needsCrew: false },
+      ];
+    }),
   build({ plant: { sites }, faultOf, originOf }) {
     if (!sites) return undefined;
     const first = faultOf("domains");

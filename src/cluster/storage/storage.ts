@@ -3,7 +3,6 @@ import type { ClusterBench, ClusterPart } from "../clusterPart.js";
 import type { OriginId } from "../ids.js";
 import { PHASES, Role } from "../vocabulary.js";
 import { halt, loseData, resume } from "../work/work.js";
-import type { StorageSpec } from "./storageSection.js";
 import {
   abandonUnits,
   isShort,
@@ -25,7 +24,6 @@ const RESTORING = 1;
 const NOWHERE = 2;
 
 interface Storage extends ClusterBench, Units {
-  readonly spec: StorageSpec;
   readonly work: ClusterBench["work"];
   readonly origin: OriginId;
   readonly headFails: Activity;

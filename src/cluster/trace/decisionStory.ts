@@ -16,7 +16,6 @@ type OfMembership = NonNullable<ClusterWorld["membership"]>;
  * stable. No: has the group quorum? Then it goes on, else it stops.
  */
 export class DecisionTeller {
-  private readonly cluster: Cluster;
   private readonly group: Int32Array;
   private readonly may: Int32Array;
   private readonly watch: Int32Array;
@@ -25,8 +24,7 @@ export class DecisionTeller {
   /** Whether the platform had a cut to detect. */
   private wasUndetected = false;
 
-  constructor(cluster: Cluster) {
-    this.cluster = cluster;
+  constructor(private readonly cluster: Cluster) {
     this.group = new Int32Array(cluster.nodes);
     this.may = new Int32Array(cluster.nodes);
     this.watch = new Int32Array(cluster.nodes);

@@ -21,12 +21,10 @@ const CUT_OFF: Readonly<Record<PartitionShape | "ring", string>> = {
 
 /** The story of a cluster under experiment: heartbeats heard and missed, strikes that hamper, and strikes that end. */
 export class DrillStoryteller {
-  private readonly model: DrillModel;
   private readonly teller: Storyteller;
   private readonly struck: Int32Array;
 
-  constructor(model: DrillModel) {
-    this.model = model;
+  constructor(private readonly model: DrillModel) {
     this.struck = new Int32Array(model.cluster.nodes * model.experiment.strikes.length);
     this.teller = new Storyteller(model, (world, node) => this.reason(world, node));
   }
