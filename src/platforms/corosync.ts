@@ -64,10 +64,9 @@ function leastToken(token: number, { nodes, retransmits, tokenCoefficient }: Set
   return Math.max(token, least - Math.max(0, nodes - 2) * tokenCoefficient);
 }
 
-function mostJoin(join: number, { nodes, token, tokenCoefficient, consensus }: Settings): number {
-  if (consensus !== undefined) return join;
-  const effective = token + Math.max(0, nodes - 2) * tokenCoefficient;
-  return Math.min(join, Math.floor(1200 * effective + 1e-6) / 1000);
+function mostJoin(join: number, settings: Settings): number {
+  if (settings.consensus !== undefined) return join;
+  return Math.min(join, Math.floor(1200 * effectiveToken(settings) + 1e-6) / 1000);
 }
 
 /** exec/totemconfig.c takes this off the hold time: a tick of a 100 Hz kernel. */

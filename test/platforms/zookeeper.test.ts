@@ -3,9 +3,10 @@ import { describe, expect, it } from "vitest";
 import { PLATFORMS } from "../../src/api/platforms.js";
 import type { Declare } from "../../src/kernel/model.js";
 import type { FaultKind } from "../../src/platforms/protocol.js";
+import { createIncidentWorld } from "../../src/platforms/shared/incident/incidentModel.js";
 import type { SettingsOf } from "../../src/platforms/shared/settings/defaults.js";
 import { voteArrived, ZooActivity } from "../../src/platforms/zookeeper/zooElection.js";
-import { newZooWorld, ZooState, zooLayout } from "../../src/platforms/zookeeper/zooWorld.js";
+import { ZooState, type ZooWorld, zooLayout } from "../../src/platforms/zookeeper/zooWorld.js";
 import { misses, predict } from "./judge.js";
 import { judgedOf, zookeeperReading } from "./settings.js";
 
@@ -14,7 +15,7 @@ const times = (fault: FaultKind, changes: Partial<SettingsOf<"zookeeper">> = {},
 
 /** Two servers left, 0 and 1; a vote of `vote` comes from the other one. */
 function heard(server: number, state: number, proposal: number, vote: number) {
-  const world = newZooWorld(zooLayout(2));
+  const world = createIncidentWorld<ZooWorld>(zooLayout(2));
   world.state[server] = state;
   world.proposal[server] = proposal;
   world.patience[server] = 1;

@@ -6,6 +6,7 @@ import { deterministic } from "../../../../src/kernel/distributions/deterministi
 import type { Declare } from "../../../../src/kernel/model.js";
 import { masterKey, Streams } from "../../../../src/kernel/random/streams.js";
 import { clopperPearson } from "../../../../src/kernel/statistics/shares/clopperPearson.js";
+import { createIncidentWorld } from "../../../../src/platforms/shared/incident/incidentModel.js";
 import {
   answered,
   asked,
@@ -14,7 +15,7 @@ import {
   type RaftRules,
   ticked,
 } from "../../../../src/platforms/shared/raft/raftElection.js";
-import { NOBODY, newRaftWorld, RaftRole, raftLayout } from "../../../../src/platforms/shared/raft/raftWorld.js";
+import { NOBODY, RaftRole, type RaftWorld, raftLayout } from "../../../../src/platforms/shared/raft/raftWorld.js";
 import type { SettingsOf } from "../../../../src/platforms/shared/settings/defaults.js";
 import { Simulation } from "../../../../src/solvers/simulation/simulation.js";
 import { misses, predict } from "../../judge.js";
@@ -28,7 +29,7 @@ const C = 2;
 
 /** Followers A, B, C… of a lost leader, all of which have the shortest timeout, and what their handlers say. */
 function cluster(followers: number, preVote = false) {
-  const world = newRaftWorld(raftLayout(followers, 0));
+  const world = createIncidentWorld<RaftWorld>(raftLayout(followers, 0));
   world.vote.fill(NOBODY);
   world.follows.fill(1);
   world.timeout.fill(E);
