@@ -1,15 +1,15 @@
 import { type int, withRoom } from "./portable.js";
 
 /**
- * What is due, by time: a binary heap on typed arrays that grow. Entries of equal time leave in the order of their stamps.
- * The agenda knows no owners: to cancel, let the owner's stamp move on and drop what comes out with an old one.
+ * The pending-event set: a binary min-heap on growable typed arrays, ordered by time and then by stamp. Cancellation is
+ * lazy: the owner advances its stamp and discards any entry that comes out with an old one.
  *
- * Taking leaves the root of the heap open (`hole`); the next `schedule` fills it with one walk down, where closing it
- * at once and inserting later would take two walks. The order of the heap holds (time, slot); what else belongs to an
- * entry lies still in its slot. Slots not in use stand behind the heap in the same array.
+ * `take` leaves the root vacant, so that the next `schedule` can fill it with one sift-down; refilling it at once and
+ * inserting later would take two sifts. The heap moves only (time, slot); an entry's id and stamp stay in its slot.
+ * Free slots are stored after the heap in the same array.
  *
- * An entry that comes before all others when it is added waits in front of the heap and never enters it, unless an earlier
- * one takes its place: what follows a fault within seconds, among lives that last years, costs no walk at all.
+ * An entry that is the earliest when added is held in a front buffer, and enters the heap only if an earlier one
+ * displaces it. So the events that follow a fault within seconds, among lifetimes of years, cost no sifting at all.
  */
 export class Agenda {
   /** Time of the entry last taken. */
@@ -21,19 +21,22 @@ export class Agenda {
   private slots: Int32Array;
   private ids: Int32Array;
   private stamps: Int32Array;
-  /** Entries in the heap, an open root included. */
+  /** Number of entries in the heap, including a vacant root. */
   private count: int = 0;
-  /** 1 while the root is open. Flags are numbers here: an engine tests a field for true in many steps. */
+  /**
+   * 1 while the root is vacant. Flags are numbers here because JavaScript engines need several steps to test a field
+   * for truth.
+   */
   private hole: int = 0;
-  /** The entry in front: before all of the heap, in time or by its stamp. */
+  /** 1 while the front buffer holds an entry. That entry precedes every heap entry, by time or by stamp. */
   private inFront: int = 0;
   private frontTime: number = 0;
   private frontId: int = 0;
   private frontStamp: int = 0;
-  /** The time of the entry that is walking to its place: as an argument it would be allocated. */
+  /** Time of the entry being sifted. It is a field because passing it as an argument would allocate a boxed float. */
   private newTime: number = 0;
 
-  /** `capacity` is only what room is made for at first. */
+  /** `capacity` is only the initial size; the arrays grow as needed. */
   constructor(capacity: int) {
     const room = capacity > 2 ? capacity : 2;
     this.times = new Float64Array(room);
@@ -43,19 +46,22 @@ export class Agenda {
     this.numberSlots(0);
   }
 
-  /** How many entries are pending. */
+  /** Number of pending entries. */
   get size(): int {
     return this.count - this.hole + this.inFront;
   }
 
-  /** Forgets every entry. */
+  /** Removes all entries. */
   clear(): void {
     this.count = 0;
     this.hole = 0;
     this.inFront = 0;
   }
 
-  /** Adds an entry: `time` a number, not NaN; `id` and `stamp` 32-bit integers that `take` gives back, the stamp unlike those of its time. True: it is the earliest. */
+  /**
+   * Adds an entry and returns true if it is now the earliest. `time` must not be NaN. `id` and `stamp` are 32-bit
+   * integers that `take` reports; entries with equal times must have different stamps.
+   */
   schedule(time: number, id: int, stamp: int): boolean {
     if (this.comesFirst(time, stamp)) {
       if (this.inFront) this.insertFront();
@@ -75,14 +81,14 @@ export class Agenda {
     this.insert(this.frontId, this.frontStamp);
   }
 
-  /** Is this before every entry? */
+  /** Returns whether (time, stamp) precedes every pending entry. */
   private comesFirst(time: number, stamp: int): boolean {
     if (this.inFront) return time < this.frontTime || (time === this.frontTime && stamp < this.frontStamp);
     if (!this.hole) return this.precedes(time, stamp, 0);
     return this.precedes(time, stamp, 1) && this.precedes(time, stamp, 2);
   }
 
-  /** Is this before the entry at a place of the heap, if there is one? */
+  /** Returns whether (time, stamp) precedes the heap entry at `index`; true if there is none. */
   private precedes(time: number, stamp: int, place: int): boolean {
     if (place >= this.count) return true;
     const other = this.times[place];
@@ -102,14 +108,17 @@ export class Agenda {
     }
   }
 
-  /** Time of the entry that `take` would give; Infinity when there is none. */
+  /** Returns the time of the earliest entry, or Infinity if the agenda is empty. */
   earliest(): number {
     if (this.inFront) return this.frontTime;
     if (this.hole) this.close();
     return this.count > 0 ? this.times[0] : Infinity;
   }
 
-  /** Removes the earliest entry and gives its id, leaving its time and stamp in takenTime and takenStamp; -1 if none. */
+  /**
+   * Removes the earliest entry and returns its id, or -1 if the agenda is empty. Its time and stamp are left in
+   * `takenTime` and `takenStamp`.
+   */
   take(): int {
     if (this.inFront) {
       this.inFront = 0;
@@ -126,7 +135,7 @@ export class Agenda {
     return this.ids[slot];
   }
 
-  /** Fills an open root with the last entry. */
+  /** Fills the vacant root with the last entry. */
   private close(): void {
     this.hole = 0;
     const last = --this.count;
@@ -137,7 +146,7 @@ export class Agenda {
     if (last > 0) this.sink(slot);
   }
 
-  /** Walks from the open root down to where the entry belongs. */
+  /** Sifts an entry down from the vacant root to its position. */
   private sink(slot: int): void {
     const { times, slots, stamps, count } = this;
     const time = this.newTime;
@@ -146,7 +155,7 @@ export class Agenda {
       if (child + 1 < count) {
         const left = times[child];
         const right = times[child + 1];
-        // Adding the comparison, not branching on it: which child is the lesser cannot be predicted.
+        // Add the comparison instead of branching on it: the CPU cannot predict which child is smaller.
         if (left !== right) child += +(right < left);
         else if (stamps[slots[child + 1]] < stamps[slots[child]]) child++;
       }
@@ -160,7 +169,7 @@ export class Agenda {
     slots[i] = slot;
   }
 
-  /** Walks from behind the last entry up to where the entry belongs. */
+  /** Sifts an entry up from the end of the heap to its position. */
   private rise(slot: int): void {
     const { times, slots, stamps } = this;
     const time = this.newTime;

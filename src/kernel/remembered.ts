@@ -13,7 +13,10 @@ export function getOrCompute<Key, Value>(cache: Memory<Key, Value>, key: Key, co
   return value;
 }
 
-/** The same function, which finds each answer once. One that outlives its keys is given a WeakMap. */
+/**
+ * Wraps a function so that it computes the result for each key once. Pass a WeakMap as `cache` if the function outlives
+ * its keys.
+ */
 export function remembered<Key, Value>(
   find: (key: Key) => Value,
   memory: NoInfer<Memory<Key, Value>> = new Map(),

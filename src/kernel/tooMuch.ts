@@ -1,4 +1,4 @@
-/** Thrown when a question is too large to be answered as asked; its message says what else to ask. */
+/** Thrown when a request is too large to compute. The message suggests an alternative. */
 export class TooMuch extends Error {
   override readonly name: string = "TooMuch";
 }

@@ -1,17 +1,17 @@
 import { withRoom } from "./portable.js";
 
-/** Numbers words of integers: the same letters are the same number, and a new word gets the next one, from 0 on. */
+/** Interns integer sequences: equal sequences get the same id, counted from 0. Used to number states. */
 export class Words {
-  /** How many words there are. */
+  /** Number of distinct sequences interned. */
   count = 0;
   private letters = new Int32Array(1 << 12);
-  /** Word w is letters[ends[w]] … letters[ends[w + 1] − 1]. */
+  /** Sequence s is `elements[ends[s]]` … `elements[ends[s + 1] − 1]`. */
   private ends = new Int32Array(1 << 9);
   private hashes = new Int32Array(1 << 9);
-  /** Numbers of words by hash, open addressing, at most half full; −1 = free. */
+  /** Open-addressing hash table of ids, at most half full; −1 marks a free bucket. */
   private table = new Int32Array(1 << 10).fill(-1);
 
-  /** The number of the word written in source[from] … source[to − 1]. */
+  /** Returns the id of `source[from]` … `source[to − 1]`, assigning the next id if the sequence is new. */
   numberOf(source: Int32Array, from: number, to: number): number {
     const hash = hashed(source, from, to);
     const place = this.placeOf(hash, source, from, to);
@@ -20,17 +20,17 @@ export class Words {
     return this.add(hash, source, from, to);
   }
 
-  /** The same, but −1 for a new word, which gets no number. */
+  /** Returns the id of a sequence, or −1 if it has not been interned. */
   find(source: Int32Array, from: number, to: number): number {
     return this.table[this.placeOf(hashed(source, from, to), source, from, to)]!;
   }
 
-  /** Not to be written to. */
+  /** Returns a view of the sequence with this id. Callers must not modify it. */
   lettersOf(word: number): Int32Array {
     return this.letters.subarray(this.ends[word], this.ends[word + 1]);
   }
 
-  /** Where a word stands in the table, or would. */
+  /** Returns the bucket that holds a sequence, or the free bucket where it would go. */
   private placeOf(hash: number, source: Int32Array, from: number, to: number): number {
     const mask = this.table.length - 1;
     let place = hash & mask;

@@ -1,17 +1,18 @@
 /**
- * A world is all state there is: one flat array of integers that can be copied, compared and put away. Its layout
- * says how the cells belong together, so that a reading can tell equal worlds without knowing what they mean.
+ * The entire state of a model: one flat array of integers that can be copied, compared and stored. Its layout describes
+ * the structure of the cells, so that a solver can recognize equivalent worlds without knowing what they mean.
  */
 export interface World {
   readonly cells: Int32Array;
 }
 
+/** Describes how the cells of a world are divided into groups, members and fields. */
 export interface Layout {
   readonly groups: readonly Group[];
   readonly size: number;
 }
 
-/** Members that look alike: nodes, their parts, work slots. Group 0 is the whole and has one member. */
+/** A set of similar members: nodes, their components, work slots. Group 0 is the whole system and has one member. */
 interface Group {
   readonly name: string;
   readonly size: number;
@@ -19,29 +20,33 @@ interface Group {
   readonly within: number;
   /** For each member, the member of the containing group it belongs to. */
   readonly parent: Int32Array;
-  /** For each member its class: members of different classes are never interchangeable. */
+  /** The equivalence class of each member. Members of different classes are never interchangeable. */
   readonly classes: Int32Array;
-  /** Where each member stands, in words: the name of its random streams, so it never depends on labels. */
+  /**
+   * The structural position of each member as a string. It names the member's random streams, so that they never depend
+   * on labels.
+   */
   readonly positions: readonly string[];
   readonly fields: readonly Field[];
 }
 
 /**
- * What a field's value means to one who compares worlds: `value` as it is; `rank` only its order within the group
- * (0 = none); `label` nothing (a name, or something derived); `link` a member of another group, −1 for none, whose
- * record then belongs to this one.
+ * How a field counts when worlds are compared: `value`, as it is; `rank`, only by its order within the group (0 =
+ * none); `label`, not at all (a name or derived data); `link`, as a reference to a member of another group (−1 = none),
+ * whose record then belongs to this member.
  */
 type FieldRole = "value" | "rank" | "label" | "link";
 
 interface Field {
   readonly name: string;
   readonly role: FieldRole;
-  /** Cell of member 0; member i is at `at + i`. */
+  /** Index of member 0's cell; member i is at `at + i`. */
   readonly at: number;
-  /** Group a `link` points to. */
+  /** Index of the group that a `link` points to. */
   readonly to: number;
 }
 
+/** Declares a group of similar members and their fields, before cells are assigned to them. */
 export interface GroupPlan {
   readonly name: string;
   readonly size: number;
@@ -52,7 +57,10 @@ export interface GroupPlan {
   readonly fields: Readonly<Record<string, FieldRole | { readonly link: string }>>;
 }
 
-/** Lays the fields of the groups out in one array of cells. The first group is the whole: one member, within nothing. */
+/**
+ * Lays out the fields of the groups in one array of cells. The first group is the whole system: it has one member and
+ * no parent.
+ */
 export function layOut(plans: readonly GroupPlan[]): Layout {
   const indexOf = (name: string): number => {
     const index = plans.findIndex((plan) => plan.name === name);
@@ -79,14 +87,14 @@ export function layOut(plans: readonly GroupPlan[]): Layout {
   return { groups, size };
 }
 
-/** The same layout and one group more, whose cells come after all others. */
+/** Returns a layout extended by one group, whose cells follow all existing ones. */
 export function withGroup(layout: Layout, plan: Pick<GroupPlan, "name" | "size" | "classes" | "fields">): Layout {
   const { groups, size } = layOut([plan]);
   const fields = groups[0]!.fields.map((field) => ({ ...field, at: field.at + layout.size }));
   return { groups: [...layout.groups, { ...groups[0]!, within: 0, fields }], size: layout.size + size };
 }
 
-/** The cells of one field, one for each member of its group, as a view into the world. */
+/** Returns a view of the cells of one field, one per member of its group. */
 export function fieldView(layout: Layout, cells: Int32Array, group: string, field: string): Int32Array {
   const found = layout.groups.find((g) => g.name === group);
   const place = found?.fields.find((f) => f.name === field);

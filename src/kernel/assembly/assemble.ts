@@ -4,19 +4,22 @@ import { connect, type Named } from "./connect.js";
 import type { ActivityId, ChoiceId, GroupId } from "./ids.js";
 import type { Activity, Bench, Choice, Lot, Owned, Part, Wiring } from "./part.js";
 
-/** The parts of a model put together: what each owns has a number now. */
+/** The mechanisms of a model combined, with an index assigned to everything they declare. */
 export interface Assembly {
   readonly layout: Layout;
   readonly activities: readonly Kind[];
   readonly choices: readonly Kind[];
   readonly levels: readonly string[];
   readonly components: readonly Component[];
-  /** The number of an activity, and of a level. @throws RangeError when no part owns one of that name. */
+  /**
+   * Returns the index of an activity (`level` does so for a reward variable).
+   * @throws RangeError if no mechanism declares one with that name.
+   */
   activity(name: string): ActivityId;
   level(name: string): number;
 }
 
-/** Numbers what the parts own, in their order. */
+/** Assigns indices to the state, activities, choices and rewards that the mechanisms declare, in order. */
 export function number(parts: readonly Owned[]): Assembly {
   const layout = layOut(groupsOf(parts));
   const groupNames = layout.groups.map((g) => g.name);
@@ -39,7 +42,7 @@ export function number(parts: readonly Owned[]): Assembly {
   };
 }
 
-/** Every group once, with the fields that other parts add to it. */
+/** Returns each group once, including the fields that other mechanisms add to it. */
 function groupsOf(parts: readonly Owned[]): GroupPlan[] {
   const plans = parts.flatMap((part) => part.groups ?? []);
   refuseTwice(plans.map(({ name }) => name));
@@ -60,29 +63,32 @@ function placeOf(name: string, what: string, among: readonly string[]): number {
   return place;
 }
 
-/** A world with the parts bound to it. */
+/** A model's mechanisms bound to one world. */
 export interface Live<Signals, Gates> {
   readonly signals: Signals;
   readonly gates: Gates;
   begin(declare: Declare): void;
-  /** Lets an activity end; `settled` is told whom to blame once it has. False: nothing came of it, and nobody was told. */
+  /**
+   * Completes an activity, then emits `settled` with the responsible origin. Returns false, and emits nothing, if
+   * nothing changed.
+   */
   fire(activity: ActivityId, subject: number, declare: Declare): boolean;
   measure(levels: Float64Array): void;
-  /** Writes how many of each component have failed, from counts[from] on. */
+  /** Writes the number of failed units of each component, starting at `counts[from]`. */
   countFailed(counts: Float64Array, from: number): void;
 }
 
 /** Signals that every model has. */
 export interface Pulse {
-  /** Everything is new: what goes on from the start is started. */
+  /** Emitted for a new world, so that mechanisms start their initial activities. */
   begin(): void;
-  /** An activity has ended and done what it does; `origin` is to blame for it, −1 = none. */
+  /** Emitted after an activity's handler has run. `origin` is the responsible origin, or −1 for none. */
   settled(origin: number): void;
 }
 
 /**
- * Binds the parts to the cells of a world, and joins them by the wiring: from here on nothing is looked up by name. `prepare`
- * makes of the bench what the parts of this model expect.
+ * Binds the mechanisms to the cells of a world and connects them according to the wiring; nothing is looked up by name
+ * afterwards. `prepare` extends the generic binding context into the one that this model's mechanisms expect.
  */
 export function bring<B, Signals extends Pulse, Gates>(
   parts: readonly Part<B, Signals, Gates>[],
@@ -140,14 +146,18 @@ export function bring<B, Signals extends Pulse, Gates>(
   };
 }
 
-/** All names at once: an engine keeps an object that grows name by name as a table, to be searched at every call. */
+/**
+ * Creates all keys at once: JavaScript engines store an object that grows key by key as a hash table, which is searched
+ * on every call.
+ */
 const unwired = <T>(wires: object): T => Object.fromEntries(Object.keys(wires).map((name) => [name, null])) as T;
 
 const NOBODY: Declare = { start() {}, cancel() {}, scale() {}, choose: () => 0, mark() {} };
 
 /**
- * To whom the parts of a world declare at the moment: whoever lets an activity end. Its methods are looked up here and not by the
- * handlers, which the engine would else compile anew, all of them, for each reading that they meet.
+ * Forwards the mechanisms' calls to the current scheduler, the one that is firing an activity. Its methods are looked
+ * up here instead of in the handlers; otherwise the JavaScript engine would recompile every handler for each solver it
+ * meets.
  */
 class Speaker {
   declare = NOBODY;
@@ -189,7 +199,7 @@ function lotOf(speaker: Speaker, id: ChoiceId): Lot {
   };
 }
 
-/** Of each activity, by number, what its part does when it ends or whom that blames. */
+/** Returns the completion or attribution handler of each activity, by activity index. */
 function handlersOf<S, G>(parts: readonly Owned[], bound: readonly Named<S, G>[], what: "ends" | "blames") {
   return parts.flatMap((part, p) =>
     Object.keys(part.activities ?? {}).map((name) => {
@@ -210,7 +220,7 @@ function measuresOf<S, G>(parts: readonly Owned[], bound: readonly Named<S, G>[]
   });
 }
 
-/** One call that makes them all: mostly there is one. */
+/** Combines several functions into one that calls them in order. Usually there is only one. */
 function inTurn(calls: readonly ((levels: Float64Array) => void)[]): (levels: Float64Array) => void {
   if (calls.length === 1) return calls[0]!;
   return (levels) => {
@@ -219,7 +229,7 @@ function inTurn(calls: readonly ((levels: Float64Array) => void)[]): (levels: Fl
 }
 
 /**
- * The same fields in an object whose shape the engine knows again. Copies that begin with another object (`{...one, more}`) may each get a
- * shape of their own, and then all that was compiled for one model is compiled anew for the next: a ranking meets dozens.
+ * Copies an object so that objects with equal keys share a hidden class. Spread copies (`{...base, extra}`) may each
+ * get their own, and then code optimized for one model is recompiled for the next; a ranking evaluates dozens.
  */
 export const ofOneShape = <T extends object>(fields: T): T => Object.fromEntries(Object.entries(fields)) as T;

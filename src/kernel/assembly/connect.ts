@@ -5,7 +5,10 @@ export interface Named<S, G> {
   readonly does: Bound<S, G>;
 }
 
-/** Joins the bound parts: every signal gets its listeners and every gate its answers, in the order the wiring gives. */
+/**
+ * Connects bound mechanisms: each signal gets its listeners and each gate its responders, in the order given by the
+ * wiring.
+ */
 export function connect<S, G>(wiring: Wiring<S, G>, bound: readonly Named<S, G>[], signals: S, gates: G): void {
   for (const name of keysOf(wiring.signals)) {
     signals[name] = toAll(inOrder(bound, wiring.signals[name], ({ hears }) => hears?.[name])) as S[typeof name];
@@ -23,7 +26,10 @@ const keysOf = <T extends object>(of: T): (keyof T)[] => Object.keys(of) as (key
 
 type Call = (...args: readonly number[]) => unknown;
 
-/** What the parts have for a signal or gate: those the wiring names first, in its order, then the others in theirs. */
+/**
+ * Returns the mechanisms' handlers for a signal or gate: first those named in the wiring, in its order, then the rest
+ * in their own order.
+ */
 function inOrder<S, G>(
   bound: readonly Named<S, G>[],
   order: readonly string[],
@@ -36,7 +42,7 @@ function inOrder<S, G>(
 
 const nothing = () => {};
 
-/** One call that calls them all. Most signals have one listener, which is then called itself. */
+/** Returns one function that calls all listeners. Most signals have a single listener, which is returned directly. */
 function toAll(calls: readonly Call[]): unknown {
   const [first, second, ...more] = calls;
   if (!first) return nothing;
@@ -52,7 +58,7 @@ function toAll(calls: readonly Call[]): unknown {
   };
 }
 
-/** One call that asks them until one answers. */
+/** Returns one function that calls the responders in order until one returns a value. */
 function toFirst(calls: readonly Call[], otherwise: unknown): unknown {
   const [first, ...more] = calls;
   if (!first) return otherwise;

@@ -1,6 +1,9 @@
 declare const kind: unique symbol;
 
-/** A number that names one thing of a kind: it goes where that kind, or any number, is asked for, and nowhere else. */
+/**
+ * A branded index. It is accepted where its own kind or a plain number is expected, but not as an index of another
+ * kind.
+ */
 export type Id<Kind extends string> = number & { readonly [kind]?: Kind };
 
 export type ActivityId = Id<"activity">;

@@ -1,20 +1,20 @@
 import { TooMuch } from "../tooMuch.js";
 import type { Logic } from "./logic.js";
 
-/** Cells of an entry: three of its key, and 1 + its value; 0 = the entry is free. */
+/** Cells per entry: three for the key and one for the value plus 1, where 0 marks a free entry. */
 const WIDTH = 4;
 
-/** A hash table from three whole numbers to one that is not negative, in one flat array. */
+/** A hash map from three integers to a non-negative integer, stored in one flat array. */
 class Triples {
   size = 0;
   private cells = new Int32Array(64 * WIDTH);
 
-  /** −1 where there is none. */
+  /** Returns the value for a key, or −1 if there is none. */
   get(a: number, b: number, c: number): number {
     return this.cells[this.placeOf(a, b, c) + 3]! - 1;
   }
 
-  /** Of a key that is not there yet. */
+  /** Inserts a key, which must not be present yet. */
   add(a: number, b: number, c: number, value: number): void {
     if (2 * WIDTH * this.size >= this.cells.length) this.grow();
     const { cells } = this;
@@ -45,19 +45,19 @@ class Triples {
   }
 }
 
-/** A statement as a number; equal statements have equal numbers. */
+/** A node of a binary decision diagram, which stands for a Boolean function. Equal functions have equal numbers. */
 export type Statement = number;
 
 const NEVER: Statement = 0;
 const ALWAYS: Statement = 1;
-/** Steps beyond which a structure is too entangled to be solved; each makes one statement at most. */
+/** Number of steps beyond which a structure counts as too complex to solve. Each step creates at most one node. */
 export const MOST_STEPS = 1_000_000;
-/** Events that one step may lead through: the call stack holds not many more. */
+/** Maximum recursion depth of one operation, in events. The call stack holds little more. */
 const DEEPEST = 4_500;
-/** What NEVER and ALWAYS ask: it comes after every event. */
+/** The event index of the terminal nodes, which sorts after every real event. */
 const NOTHING = 0x3fffffff;
 
-/** Thrown when services depend on one another in so many ways that no diagram of usable size says it. */
+/** Thrown when the dependencies between services are so complex that their decision diagram exceeds the size limit. */
 export class TooEntangled extends TooMuch {
   constructor() {
     super("the services depend on one another in too many ways to be put together; ask about a part of them");
@@ -65,37 +65,37 @@ export class TooEntangled extends TooMuch {
 }
 
 /**
- * Statements about independent events as a reduced ordered binary decision diagram (R. E. Bryant, IEEE Transactions on Computers
- * 35(8), 1986): each asks one event after another, in the order of their numbers, and never the same question twice. So what two
- * services share is counted once, however often it is needed.
+ * Boolean functions of independent events as a reduced ordered binary decision diagram (R. E. Bryant, IEEE Transactions
+ * on Computers 35(8), 1986). Every path tests events in index order, each at most once, so a dependency shared by
+ * several services is counted once.
  */
 export class Diagram implements Logic<Statement> {
   readonly never = NEVER;
-  /** Of each statement the event that it asks first, and what is left of it when that has happened, and when not. */
+  /** For each node, the event it tests; `high` and `low` are its children if that event has and has not occurred. */
   private readonly event = [NOTHING, NOTHING];
   private readonly yes: Statement[] = [NEVER, ALWAYS];
   private readonly no: Statement[] = [NEVER, ALWAYS];
   private readonly known = new Triples();
   private readonly answered = new Triples();
-  /** The statement last asked about, and all that it leads to, in the order in which they were made. */
+  /** The most recently queried root and its descendants, in order of creation. */
   private last = { of: NEVER, below: new Int32Array(0) };
-  /** Room to reckon in, by statement. */
+  /** Scratch space, indexed by node. */
   private chance = new Float64Array([0, 1]);
   private reached = new Float64Array(2);
 
   constructor(private mostSteps = MOST_STEPS) {}
 
-  /** The work that it took to make the statements so far. */
+  /** The number of steps taken so far to build the diagram. */
   get steps(): number {
     return this.answered.size;
   }
 
-  /** Allows as many steps again as any diagram may take. */
+  /** Allows another `MAX_BDD_STEPS` steps from now. */
   allowMore(): void {
     this.mostSteps = this.steps + MOST_STEPS;
   }
 
-  /** "The event has happened." */
+  /** Returns the node that is true exactly when the event has occurred. */
   happened(event: number): Statement {
     return this.asking(event, ALWAYS, NEVER);
   }
@@ -112,7 +112,10 @@ export class Diagram implements Logic<Statement> {
     return this.choice(b, NEVER, a);
   }
 
-  /** The probability of a statement, given that of each event. Only sums of what is positive: small ones keep their digits. */
+  /**
+   * Returns the probability that a function is true, given the probability of each event. Only positive terms are
+   * added, so small probabilities keep their precision.
+   */
   probability(of: Statement, events: ArrayLike<number>): number {
     const below = this.below(of);
     const { chance, event, yes, no } = this;
@@ -124,7 +127,7 @@ export class Diagram implements Logic<Statement> {
     return chance[of]!;
   }
 
-  /** Does a statement hold when just these events have happened? */
+  /** Returns whether a function is true when exactly these events have occurred. */
   holds(of: Statement, happened: ReadonlySet<number>): boolean {
     let left = of;
     while (left > ALWAYS) left = happened.has(this.event[left]!) ? this.yes[left]! : this.no[left]!;
@@ -132,8 +135,8 @@ export class Diagram implements Logic<Statement> {
   }
 
   /**
-   * Birnbaum importance of each event: by how much the statement is more probable when it has happened than when it has not, which
-   * is the derivative of its probability by that of the event.
+   * Returns the Birnbaum importance of each event: the function's probability given that the event has occurred, minus
+   * that given that it has not. This is the derivative with respect to the event's probability.
    */
   importance(of: Statement, events: ArrayLike<number>): Float64Array {
     this.probability(of, events);
@@ -141,7 +144,7 @@ export class Diagram implements Logic<Statement> {
     const { chance, reached } = this;
     const importance = new Float64Array(events.length);
     reached[of] = 1;
-    // A statement is made after all that it leads to, so from the last to the first each is reached before it is left.
+    // A node is created after its descendants, so reverse order visits all of a node's parents before it.
     for (let i = below.length - 1; i >= 0; i--) {
       const statement = below[i]!;
       const event = this.event[statement]!;
@@ -177,7 +180,7 @@ export class Diagram implements Logic<Statement> {
     return this.last.below;
   }
 
-  /** If `a`, then `b`, else `c`. */
+  /** The if-then-else operator: if `a` then `b` else `c`. */
   private choice(a: Statement, b: Statement, c: Statement, depth = 0): Statement {
     if (a === ALWAYS || b === c) return b;
     if (a === NEVER) return c;
@@ -197,7 +200,7 @@ export class Diagram implements Logic<Statement> {
     return statement;
   }
 
-  /** What is left of a statement once an event is answered. */
+  /** Returns what remains of a function once `event` is fixed; `children` selects the value. */
   private left(of: Statement, event: number, by: readonly Statement[]): Statement {
     return this.event[of] === event ? by[of]! : of;
   }

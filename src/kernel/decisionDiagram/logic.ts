@@ -1,18 +1,18 @@
 /**
- * Statements about what is down, said once and read in several ways: as true or false of one moment, or as a diagram of all moments
- * at once, from which probabilities come.
+ * Boolean operations for conditions about what is down. A condition is written once and evaluated either as true or
+ * false at one instant, or as a decision diagram over all states, which yields probabilities.
  */
 export interface Logic<T> {
   readonly never: T;
   either(a: T, b: T): T;
   both(a: T, b: T): T;
-  /** `a`, but not while `b`. */
+  /** `a` and not `b`. */
   without(a: T, b: T): T;
 }
 
-/** At least `count` (1 or more) of the statements hold. */
+/** Returns the condition that at least `count` (1 or more) of the operands hold. */
 export function atLeast<T>(logic: Logic<T>, count: number, statements: readonly T[]): T {
-  // After each statement, held[k]: more than k of those so far hold.
+  // After each operand, `held[k]` means that more than k of the operands so far hold.
   const held = new Array<T>(count).fill(logic.never);
   for (const statement of statements) {
     for (let k = count - 1; k > 0; k--) held[k] = logic.either(held[k]!, logic.both(held[k - 1]!, statement));

@@ -4,14 +4,14 @@ import { requireDuration } from "./parameter.js";
 
 export interface Deterministic extends Law {
   readonly kind: "deterministic";
-  /** Seconds. */
+  /** The duration in seconds. */
   readonly value: number;
 }
 
 /**
- * Always lasts exactly `value` seconds (0 or more): a timeout, a lease, a script that takes 30 s. What is left
- * at an age beyond the value is 0.
- * @throws RangeError when the value is negative or not finite.
+ * Creates a duration of exactly `value` seconds (0 or more), such as a timeout, a lease or a script that takes 30 s.
+ * The residual life beyond that age is 0.
+ * @throws RangeError if the value is negative or not finite.
  */
 export const deterministic = withRecipe("deterministic", ({ value }: { readonly value: number }): Deterministic => {
   requireDuration("deterministic", "value", value);

@@ -7,7 +7,7 @@ import { requireDuration } from "./parameter.js";
 
 export interface Empirical extends Law {
   readonly kind: "empirical";
-  /** Seconds, ascending. */
+  /** The observed values in seconds, ascending. */
   readonly values: readonly number[];
   /** True if the values were measured on a real system, so that their number limits what can be concluded from them. */
   readonly isMeasured: boolean;
@@ -18,13 +18,13 @@ interface Sample {
   readonly isMeasured?: boolean;
 }
 
-/** Keeps n·exp(−ln(n/k)) at k in spite of rounding. */
+/** Keeps n·exp(−ln(n/k)) from rounding above k. */
 const SLACK = 1e-12;
 
 /**
- * One of the observed values in seconds, each equally likely. H steps up at the values, so the age at which it passes a
- * hazard is one of them; what is left at an age is drawn from the values above it.
- * @throws RangeError when there are no values or one is negative or not finite.
+ * Creates the distribution that takes each observed value (in seconds) with equal probability. The cumulative hazard
+ * jumps at the values, so its inverse is always one of them; the residual life is drawn from the values above the age.
+ * @throws RangeError if there are no values, or one is negative or not finite.
  */
 export const empirical = withRecipe("empirical", ({ values, isMeasured = false }: Sample): Empirical => {
   if (values.length === 0) throw new RangeError("empirical: at least one value is needed");

@@ -6,9 +6,9 @@ export interface Exponential extends Law {
 }
 
 /**
- * Memoryless: what is left never depends on the age. H(a) = a/mean. `mean` in seconds, above zero; +Infinity
- * stands for something that never happens.
- * @throws RangeError when the mean is zero, negative or not a number.
+ * Creates an exponential distribution, which is memoryless: H(a) = a/mean. `mean` is in seconds; +Infinity means that
+ * the event never happens.
+ * @throws RangeError if the mean is zero, negative or NaN.
  */
 export const exponential = withRecipe("exponential", ({ mean }: { readonly mean: number }): Exponential => {
   if (!(mean > 0)) throw new RangeError(`exponential: mean must be above zero seconds, not ${mean}`);

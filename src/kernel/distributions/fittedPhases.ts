@@ -4,18 +4,19 @@ import type { Law } from "./law.js";
 import { momentMatched, type Phases } from "./phases.js";
 
 /**
- * Few phases with the mean of a law, by which as many rivals strike before it is over: those that come at the rates s and t > 0,
- * as far as that can be. Two phases where they can do both; else, as for laws that hardly vary, a row of at most `most`, for the
- * first of the two.
+ * Fits a small phase-type distribution that has the same mean and, as far as possible, the same Laplace transform at
+ * the rates s, t > 0, so that competing events at those rates are equally likely to occur first. Uses two phases if
+ * they can match both rates. Otherwise, as for nearly deterministic durations, uses at most `max` phases in series and
+ * matches only s.
  */
 export function fittedPhases(law: Law, [s, t]: readonly [number, number], most: number): Phases {
   return twoPhases(law, s, t) ?? asWide(law, s, most);
 }
 
 /**
- * E[e^−sX] = (1 + ns)/(1 + (n + m)s + ds²) is what two phases in a row have of which the first may be skipped, every walk of two phases being
- * one. With the values of the law at s and t that is two linear equations for n and d, written for what is left beyond
- * 1 − ms so that nothing cancels. Null where no such phases exist.
+ * Every two-phase distribution is two phases in series of which the first may be skipped, with E[e^−sX] = (1 + ns)/(1 +
+ * (n + m)s + ds²). Matching the transform at s and t gives two linear equations in n and d, written in terms of the
+ * remainder beyond 1 − ms to avoid cancellation. Returns null if no such phases exist.
  */
 function twoPhases(law: Law, s: number, t: number): Phases | null {
   const { mean } = law;
@@ -35,11 +36,11 @@ function twoPhases(law: Law, s: number, t: number): Phases | null {
   return { start: [1 - skipped, skipped], rates: [1 / slow, 1 / quick], next: [1, -1] };
 }
 
-/** Squared coefficients of variation that are looked through, and how often they are halved. */
+/** Upper end of the bisection over the squared coefficient of variation. */
 const WIDEST = 1e6;
 const HALVINGS = 60;
 
-/** The phases of two moments, of which the second is chosen for the rivals that strike at a rate. */
+/** Returns a two-moment fit whose variance is chosen to match the Laplace transform at `rate`. */
 function asWide(law: Law, rate: number, most: number): Phases {
   const { mean } = law;
   const wanted = secondOrder(law, rate);
@@ -48,12 +49,15 @@ function asWide(law: Law, rate: number, most: number): Phases {
   return fit(bisect([1 / most, WIDEST], isTooWide, { midpoint: geometricMean, maxSteps: HALVINGS }).low);
 }
 
-/** `secondOrder` of phases. With a time τ and what follows it, (1 + sτ)ψ = ψ' + τ·(mean of both). */
+/**
+ * Returns the second-order remainder ψ of a phase-type distribution's Laplace transform. For a phase of mean τ followed
+ * by a rest with remainder ψ', (1 + sτ)ψ = ψ' + τ·(mean of both).
+ */
 function secondOrderOf({ start, rates, next }: Phases, s: number): number {
   const mean = new Float64Array(rates.length);
   const beyond = new Float64Array(rates.length);
   let sum = 0;
-  // Phases only lead to later ones.
+  // Phases lead only to later phases.
   for (let i = rates.length - 1; i >= 0; i--) {
     const time = 1 / rates[i]!;
     const after = next[i]!;

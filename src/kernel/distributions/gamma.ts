@@ -9,14 +9,17 @@ import { requirePositive } from "./parameter.js";
 
 export interface Gamma extends Law {
   readonly kind: "gamma";
-  /** An integer k means k exponential stages in a row (Erlang); the coefficient of variation is 1/√shape. */
+  /**
+   * The shape parameter. An integer k gives k exponential stages in series (Erlang). The coefficient of variation is
+   * 1/√shape.
+   */
   readonly shape: number;
 }
 
 /**
- * The gamma law with the given mean in seconds and shape: H(a) = −ln Q(shape, a·shape/mean), Q being the upper
- * regularised incomplete gamma function.
- * @throws RangeError when a parameter is not a finite number above zero.
+ * Creates a gamma distribution from its mean in seconds and its shape: H(a) = −ln Q(shape, a·shape/mean), where Q is
+ * the upper regularized incomplete gamma function.
+ * @throws RangeError if a parameter is not positive and finite.
  */
 export const gamma = withRecipe(
   "gamma",
@@ -48,8 +51,8 @@ export const gamma = withRecipe(
 );
 
 /**
- * `stages` exponential stages in a row, `mean` seconds in all.
- * @throws RangeError unless stages is a whole number of at least 1.
+ * Creates an Erlang distribution: `stages` exponential stages in series, with a total mean of `mean` seconds.
+ * @throws RangeError unless `stages` is an integer of at least 1.
  */
 export function erlang({ mean, stages }: { readonly mean: number; readonly stages: number }): Gamma {
   if (!Number.isInteger(stages) || stages < 1) {
@@ -60,7 +63,7 @@ export function erlang({ mean, stages }: { readonly mean: number; readonly stage
 
 const FEW_STAGES = 8;
 
-/** A gamma variate of scale 1: the sum of its stages when they are few, else by rejection. */
+/** Draws a gamma variate of scale 1: as a sum of exponentials for a small integer shape, otherwise by rejection. */
 function standardGamma(shape: number, stream: Stream): number {
   if (shape <= FEW_STAGES && Number.isInteger(shape)) {
     let sum = 0;
@@ -71,7 +74,10 @@ function standardGamma(shape: number, stream: Stream): number {
   return byRejection(shape + 1, stream) * pow(stream.uniform(), 1 / shape);
 }
 
-/** For shape ≥ 1: Marsaglia & Tsang, A simple method for generating gamma variables, ACM TOMS 26(3), 2000. */
+/**
+ * Draws a gamma variate for shape ≥ 1 (Marsaglia & Tsang, A simple method for generating gamma variables, ACM TOMS
+ * 26(3), 2000).
+ */
 function byRejection(shape: number, stream: Stream): number {
   const d = shape - 1 / 3;
   const c = 1 / Math.sqrt(9 * d);
@@ -85,13 +91,13 @@ function byRejection(shape: number, stream: Stream): number {
   }
 }
 
-/** Below this Q loses digits, then vanishes. */
+/** Below this value Q loses precision and then underflows. */
 const TINY = 1e-290;
 
 /**
- * ln Q(a, x), Q = Γ(a, x)/Γ(a): the logarithm of the chance that a gamma variate of shape a > 0 and scale 1 exceeds
- * x ≥ 0, accurate also where Q is nearly one or too small for a double. There Q = xᵃe⁻ˣ/Γ(a) times the even part of the
- * continued fraction DLMF 8.9.2.
+ * Returns ln Q(a, x), where Q = Γ(a, x)/Γ(a) is the probability that a gamma variate of shape a > 0 and scale 1 exceeds
+ * x ≥ 0. Stays accurate where Q is close to 1 or underflows. In the latter case it uses Q = xᵃe⁻ˣ/Γ(a) times the even
+ * part of the continued fraction DLMF 8.9.2.
  */
 function lnGammaTail(a: number, x: number): number {
   if (x <= 0) return 0;

@@ -5,9 +5,9 @@ import type { Law } from "./law.js";
 import { requirePositive } from "./parameter.js";
 
 export interface Branch {
-  /** Relative to the other branches' weights; kept as a probability. */
+  /** Relative weight on input; normalized to a probability in the distribution. */
   readonly weight: number;
-  /** Seconds. */
+  /** Mean in seconds. */
   readonly mean: number;
 }
 
@@ -17,8 +17,9 @@ export interface Hyperexponential extends Law {
 }
 
 /**
- * An exponential law whose mean (seconds) is itself drawn: mostly quick, now and then very long.
- * @throws RangeError when there is no branch, a weight is impossible or a mean is not a finite number above zero.
+ * Creates a mixture of exponential distributions (means in seconds), for durations that are mostly short and
+ * occasionally very long.
+ * @throws RangeError if there is no branch, a weight is invalid, or a mean is not positive and finite.
  */
 export const hyperexponential = withRecipe(
   "hyperexponential",
@@ -34,16 +35,20 @@ export const hyperexponential = withRecipe(
 );
 
 /**
- * Two branches that carry half the mean each ("balanced means"): weight (1 ± √((cv² − 1)/(cv² + 1)))/2, branch mean
- * mean/(2·weight). `mean` in seconds, cv ≥ 1. Source: H. C. Tijms, A First Course in Stochastic Models, 2003, app. B.
- * @throws RangeError when cv is below 1 or a parameter is not a finite number above zero.
+ * Fits two branches that each contribute half of the mean ("balanced means"): the weights are (1 ± √((cv² − 1)/(cv² +
+ * 1)))/2 and the branch means mean/(2·weight). `mean` is in seconds and cv ≥ 1. Source: H. C. Tijms, A First Course in
+ * Stochastic Models, 2003, app. B.
+ * @throws RangeError if cv is below 1 or a parameter is not positive and finite.
  */
 export function hyperexponentialFromMoments(moments: { readonly mean: number; readonly cv: number }): Hyperexponential {
   requirePositive("hyperexponential", "mean", moments.mean);
   return hyperexponential({ branches: balancedBranches(moments.mean, moments.cv * moments.cv) });
 }
 
-/** The two branches for a mean and a squared coefficient of variation ≥ 1. @throws RangeError when it is below 1. */
+/**
+ * Returns the two balanced-means branches for a mean and a squared coefficient of variation.
+ * @throws RangeError if `cvSquared` is below 1.
+ */
 export function balancedBranches(mean: number, cvSquared: number): [Branch, Branch] {
   if (!(cvSquared >= 1 && cvSquared < Number.POSITIVE_INFINITY)) {
     throw new RangeError(`hyperexponential: cv² must be a finite number of at least 1, not ${cvSquared}`);

@@ -5,7 +5,7 @@ export interface Immediate extends Law {
   readonly kind: "immediate";
 }
 
-/** Lasts no time at all: it happens before anything timed does. */
+/** Creates the distribution of an instantaneous activity, which completes before any timed one. */
 export const immediate = withRecipe("immediate", (): Immediate => {
   return {
     kind: "immediate",

@@ -1,26 +1,32 @@
 import type { Stream } from "../random/stream.js";
 
 /**
- * How long something lasts, as a probability law over [0, ∞) seconds. Handlers name laws and never draw
- * from them; what a law means in numbers is decided by the reading.
+ * The probability distribution of a duration, on [0, ∞) seconds. Handlers only name distributions and never sample
+ * them; the solver decides how each is evaluated.
  */
 export interface Law {
   readonly kind: LawKind;
-  /** Mean in seconds; +Infinity when it never happens. */
+  /** Mean in seconds; +Infinity if the event never happens. */
   readonly mean: number;
   /** Variance in seconds². */
   readonly variance: number;
-  /** Seconds between the only moments at which it may end, its hazard jumping at each; absent for every other law. */
+  /**
+   * For a lattice distribution, the spacing in seconds of the only instants at which it can end; its hazard jumps at
+   * each. Otherwise absent.
+   */
   readonly lattice?: number;
-  /** What this is the rest of, met at any moment alike; absent for every other law. */
+  /** For an equilibrium (stationary residual life) distribution, the distribution it derives from. Otherwise absent. */
   readonly restOf?: Law;
-  /** Draws a duration in seconds, ≥ 0. Uses only `stream` and deterministic maths. */
+  /** Draws a duration in seconds (≥ 0), using only `stream` and deterministic math. */
   sample(stream: Stream): number;
-  /** H(age) = −ln P(longer than age), age in seconds ≥ 0; +Infinity past the end of the support. */
+  /** Returns H(age) = −ln P(X > age) for an age ≥ 0 in seconds; +Infinity beyond the support. */
   cumulativeHazard(age: number): number;
-  /** The age in seconds at which the cumulative hazard reaches `hazard` ≥ 0: sup of ages with H(age) ≤ hazard for laws with gaps. */
+  /**
+   * Returns the age in seconds at which the cumulative hazard reaches `hazard` ≥ 0. If the support has gaps, this is
+   * the supremum of the ages with H(age) ≤ hazard.
+   */
   inverseHazard(hazard: number): number;
-  /** Draws what is left in seconds, given that it has already lasted `age` seconds. */
+  /** Draws the residual life in seconds, given survival to `age` seconds. */
   residual(age: number, stream: Stream): number;
 }
 

@@ -6,17 +6,18 @@ import { requirePositive } from "./parameter.js";
 
 export interface Lognormal extends Law {
   readonly kind: "lognormal";
-  /** Seconds; half last longer. */
+  /** Median in seconds. */
   readonly median: number;
   /** Standard deviation of the logarithm. */
   readonly sigma: number;
-  /** True if rare-event sampling should draw its longest values far more often (`favorTail`). */
+  /** True if rare-event sampling should draw its longest values far more often (`markForTailOversampling`). */
   readonly favorsTail?: boolean;
 }
 
 /**
- * ln X is normal with standard deviation `sigma`; `mean` in seconds, so median = mean·e^(−sigma²/2).
- * @throws RangeError when a parameter is not a finite number above zero.
+ * Creates the distribution for which ln X is normal with standard deviation `sigma`. `mean` is in seconds, so median =
+ * mean·e^(−sigma²/2).
+ * @throws RangeError if a parameter is not positive and finite.
  */
 export function lognormal({ mean, sigma }: { readonly mean: number; readonly sigma: number }): Lognormal {
   requirePositive("lognormal", "mean", mean);
@@ -24,11 +25,12 @@ export function lognormal({ mean, sigma }: { readonly mean: number; readonly sig
   return lognormalWith(mean * exp((-sigma * sigma) / 2), sigma, mean);
 }
 
-/** A median and one upper percentile, in seconds: how people quote durations. */
+/** A median and one upper percentile in seconds, as durations are usually quoted. */
 type Percentiles = { readonly p50: number; readonly p95: number } | { readonly p50: number; readonly p99: number };
 
 /**
- * The lognormal law with the given median and 95th or 99th percentile, in seconds: sigma = ln(xₚ/x₅₀)/z(p).
+ * Creates a lognormal distribution from its median and its 95th or 99th percentile, in seconds: sigma =
+ * ln(xₚ/x₅₀)/z(p).
  * @throws RangeError unless 0 < p50 < the other percentile.
  */
 export function lognormalFromQuantiles(given: Percentiles): Lognormal {
@@ -44,8 +46,8 @@ export function lognormalFromQuantiles(given: Percentiles): Lognormal {
 }
 
 /**
- * The lognormal law with a mean in seconds and a coefficient of variation: sigma² = ln(1 + cv²).
- * @throws RangeError when a parameter is not a finite number above zero.
+ * Creates a lognormal distribution from its mean in seconds and its coefficient of variation: sigma² = ln(1 + cv²).
+ * @throws RangeError if a parameter is not positive and finite.
  */
 export function lognormalFromMoments({ mean, cv }: { readonly mean: number; readonly cv: number }): Lognormal {
   requirePositive("lognormal", "cv", cv);

@@ -1,6 +1,6 @@
 /**
- * Refuses a law's parameter that is not a finite number above zero.
- * @throws RangeError with a sentence naming the law, the parameter and the value.
+ * Checks that a distribution's parameter is positive and finite.
+ * @throws RangeError naming the distribution, the parameter and the value.
  */
 export function requirePositive(law: string, name: string, value: number): void {
   if (!(value > 0 && value < Number.POSITIVE_INFINITY)) {
@@ -8,7 +8,10 @@ export function requirePositive(law: string, name: string, value: number): void 
   }
 }
 
-/** Refuses a duration in seconds that is not a finite number of at least zero. @throws RangeError */
+/**
+ * Checks that a duration in seconds is finite and not negative.
+ * @throws RangeError otherwise.
+ */
 export function requireDuration(law: string, name: string, value: number): void {
   if (!(value >= 0 && value < Number.POSITIVE_INFINITY)) {
     throw new RangeError(`${law}: ${name} must be a finite number of seconds, zero or more, not ${value}`);
@@ -16,8 +19,8 @@ export function requireDuration(law: string, name: string, value: number): void 
 }
 
 /**
- * Relative weights as probabilities that add up to one.
- * @throws RangeError when there is none, one is negative or not finite, or all are zero.
+ * Converts relative weights to probabilities that sum to 1.
+ * @throws RangeError if there are none, one is negative or not finite, or all are zero.
  */
 export function probabilities(law: string, weights: readonly number[]): number[] {
   for (const weight of weights) requireWeight(law, weight);

@@ -6,23 +6,30 @@ import type { Law } from "./law.js";
 import { requirePositive } from "./parameter.js";
 
 /**
- * A duration as a walk through exponential phases, which is what a Markov chain can hold. It begins in phase i with
- * probability start[i], stays there 1/rates[i] seconds on average and goes on to next[i]; −1 is the end.
+ * A phase-type distribution: a path through exponential phases, which a Markov chain can represent. It starts in phase
+ * i with probability `start[i]`, stays for a mean of `1/rates[i]` seconds and moves to `next[i]`, where −1 is
+ * absorption.
  */
 export interface Phases {
   readonly start: readonly number[];
-  /** Per second. */
+  /** Exit rate of each phase, per second. */
   readonly rates: readonly number[];
   readonly next: readonly number[];
 }
 
-/** One phase of the given mean in seconds; +Infinity never ends. @throws RangeError unless mean > 0. */
+/**
+ * Returns a single phase with the given mean in seconds; +Infinity never ends.
+ * @throws RangeError unless mean > 0.
+ */
 export function exponentialPhases(mean: number): Phases {
   if (!(mean > 0)) throw new RangeError(`phases: mean must be above zero seconds, not ${mean}`);
   return { start: [1], rates: [1 / mean], next: [-1] };
 }
 
-/** k equal phases in a row, `mean` seconds in all: Erlang-k, cv² = 1/k. @throws RangeError unless k ≥ 1 is whole. */
+/**
+ * Returns k equal phases in series with a total mean of `mean` seconds: Erlang-k, with cv² = 1/k.
+ * @throws RangeError unless k is an integer ≥ 1.
+ */
 export function erlangPhases(mean: number, k: number): Phases {
   if (!Number.isInteger(k) || k < 1) throw new RangeError(`phases: k must be a whole number of at least 1, not ${k}`);
   if (k === 1) return exponentialPhases(mean);
@@ -31,13 +38,14 @@ export function erlangPhases(mean: number, k: number): Phases {
 }
 
 /**
- * Few phases with the given mean (seconds) and variance (seconds²), by cv² = variance/mean²:
+ * Fits a small phase-type distribution to a mean (seconds) and a variance (seconds²), depending on cv² =
+ * variance/mean²:
  * - below 1: Erlang(k−1) with probability p, else Erlang(k), at the common rate (k − p)/mean, where 1/k ≤ cv² ≤ 1/(k−1)
- *   and p = (k·cv² − √(k(1 + cv²) − k²cv²))/(1 + cv²);
+ * and p = (k·cv² − √(k(1 + cv²) − k²cv²))/(1 + cv²);
  * - 1: one phase;
  * - above 1: two branches with balanced means.
- * When that needs more than `most` phases, Erlang(most): the mean stays exact, the variance comes out larger.
- * Source: H. C. Tijms, A First Course in Stochastic Models, 2003, appendix B.
+ * If that needs more than `max` phases, returns Erlang(max), which has the exact mean and a larger variance. Source: H.
+ * C. Tijms, A First Course in Stochastic Models, 2003, appendix B.
  * @throws RangeError unless mean > 0 and variance ≥ 0, both finite.
  */
 export function momentMatched(mean: number, variance: number, most = 100): Phases {
@@ -55,12 +63,12 @@ export function momentMatched(mean: number, variance: number, most = 100): Phase
   return row(k, shorter, (k - shorter) / mean);
 }
 
-/** Keeps cv² = 1/3 computed from a mean and a variance at three phases. */
+/** Keeps a cv² of 1/3, computed with rounding error, at three phases. */
 const ROUNDING = 1e-12;
 
 /**
- * The phases of a law that is made of them: exponential, gamma with a whole shape, hyperexponential, and mixtures and sums of
- * such laws. Null for others, which can only be approximated.
+ * Returns the exact phase-type form of an exponential, Erlang or hyperexponential distribution, or of mixtures and sums
+ * of these. Returns null for other distributions, which can only be approximated.
  */
 export function exactPhases(law: Law): Phases | null {
   if (law.kind === "exponential") return exponentialPhases(law.mean);
@@ -78,7 +86,10 @@ function eitherOf(parts: readonly Part[]): Phases | null {
   return sideBySide(found.map((phases, i) => ({ weight: parts[i]!.weight, phases: phases! })));
 }
 
-/** The first term leads to one phase of the second, so there is a copy of it for each that the second may begin in. */
+/**
+ * Returns the phases of a sum. A phase has only one successor, so the first term is copied once for each initial phase
+ * of the second.
+ */
 function oneAfterAnother([x, y]: readonly [Law, Law]): Phases | null {
   const [first, second] = [exactPhases(x), exactPhases(y)];
   if (!first || !second) return null;
@@ -95,7 +106,7 @@ function oneAfterAnother([x, y]: readonly [Law, Law]): Phases | null {
   };
 }
 
-/** One of several walks, each with its probability. */
+/** Returns the weighted mixture of several phase-type distributions. */
 function sideBySide(walks: readonly { readonly weight: number; readonly phases: Phases }[]): Phases {
   const [start, rates, next]: [number[], number[], number[]] = [[], [], []];
   for (const { weight, phases } of walks) {
@@ -107,17 +118,20 @@ function sideBySide(walks: readonly { readonly weight: number; readonly phases: 
   return { start, rates, next };
 }
 
-/** What is left of a walk that is met at any moment alike: it is in each phase as likely as it spends time there. */
+/**
+ * Returns the equilibrium (stationary residual life) distribution, which starts in each phase in proportion to the time
+ * spent there.
+ */
 export function restOfPhases({ start, rates, next }: Phases): Phases {
   const visits = [...start];
-  // Phases only lead to later ones.
+  // Phases lead only to later phases.
   for (const [i, to] of next.entries()) if (to >= 0) visits[to]! += visits[i]!;
   const times = visits.map((visited, i) => visited / rates[i]!);
   const all = times.reduce((sum, time) => sum + time, 0);
   return { start: times.map((time) => time / all), rates, next };
 }
 
-/** k phases in a row, of which the first is skipped with probability `shorter`. */
+/** Returns k phases in series, of which the first is skipped with probability `skipFirst`. */
 function row(k: number, shorter: number, rate: number): Phases {
   return {
     start: Array.from({ length: k }, (_, i) => (i === 0 ? 1 - shorter : i === 1 ? shorter : 0)),

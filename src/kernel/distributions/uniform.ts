@@ -6,14 +6,14 @@ import { requireDuration } from "./parameter.js";
 
 export interface Uniform extends Law {
   readonly kind: "uniform";
-  /** Seconds. */
+  /** Lower bound in seconds. */
   readonly from: number;
-  /** Seconds. */
+  /** Upper bound in seconds. */
   readonly to: number;
 }
 
 /**
- * Any length between `from` and `to` seconds, equally likely. P(longer than a) = (to − a)/(to − from) in between.
+ * Creates a uniform distribution between `from` and `to` seconds, within which P(X > a) = (to − a)/(to − from).
  * @throws RangeError unless 0 ≤ from < to, both finite.
  */
 export const uniform = withRecipe(
@@ -46,7 +46,10 @@ export const uniform = withRecipe(
   },
 );
 
-/** What is left of something that lasts equally long each time, when it is met at any moment alike. */
+/**
+ * Returns the equilibrium (stationary residual life) distribution of a fixed duration: the time left when it is
+ * observed at a uniformly random moment.
+ */
 export const restOf = withRecipe(
   "restOf",
   (whole: Deterministic): Law => ({ ...uniform({ from: 0, to: whole.value }), restOf: whole }),

@@ -6,16 +6,16 @@ import { requirePositive } from "./parameter.js";
 
 export interface Weibull extends Law {
   readonly kind: "weibull";
-  /** Below 1: wears in (infant mortality); 1: exponential; above 1: wears out. */
+  /** The shape parameter: below 1 is infant mortality, 1 is exponential, above 1 is wear-out. */
   readonly shape: number;
-  /** Seconds; the age that a share 1/e outlives. */
+  /** The characteristic life in seconds: the age that a fraction 1/e survives. */
   readonly scale: number;
 }
 
 /**
- * H(a) = (a/scale)^shape with mean = scale·Γ(1 + 1/shape). `mean` in seconds.
+ * Creates a Weibull distribution: H(a) = (a/scale)^shape, with mean = scale·Γ(1 + 1/shape) in seconds and
  * variance/mean² = Γ(1 + 2/shape)/Γ(1 + 1/shape)² − 1.
- * @throws RangeError when a parameter is not a finite number above zero.
+ * @throws RangeError if a parameter is not positive and finite.
  */
 export const weibull = withRecipe(
   "weibull",

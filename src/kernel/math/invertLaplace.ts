@@ -1,17 +1,16 @@
 import { exp } from "./maths.js";
 
-/** e⁻ᴬ bounds the error of the series for a function within [0, 1]. */
+/** e⁻ᴬ bounds the discretization error for a function with values in [0, 1]. */
 const A = 18.4;
 const TERMS = 15;
-/** Partial sums averaged with binomial weights, which sums the alternating rest (Euler). */
+/** Number of further partial sums that are averaged with binomial weights (Euler summation of the alternating tail). */
 const AVERAGED = 11;
 
 /**
- * A function with values in [0, 1] at t > 0 from its Laplace transform, given as the real part of it at a complex
- * argument: f(t) ≈ e^(A/2)/t · (½ f̂(A/2t) + Σₖ (−1)ᵏ Re f̂((A + 2kπi)/2t)), summed by Euler's method. About eight digits
- * after the point where f is smooth; 27 values of the transform.
- * Source: J. Abate and W. Whitt, "Numerical inversion of Laplace transforms of probability distributions", ORSA Journal
- * on Computing 7(1), 1995.
+ * Evaluates a function with values in [0, 1] at t > 0, given the real part of its Laplace transform at complex
+ * arguments: f(t) ≈ e^(A/2)/t · (½ f̂(A/2t) + Σₖ (−1)ᵏ Re f̂((A + 2kπi)/2t)), with Euler summation. Uses 27 values of
+ * the transform and gives about eight decimal places where f is smooth. Source: J. Abate and W. Whitt, "Numerical
+ * inversion of Laplace transforms of probability distributions", ORSA Journal on Computing 7(1), 1995.
  */
 export function invertLaplace(realPart: (re: number, im: number) => number, t: number): number {
   let sum = realPart(A / (2 * t), 0) / 2;

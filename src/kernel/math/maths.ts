@@ -1,7 +1,7 @@
-// Elementary functions that give the same bits on every engine: only + - * / sqrt and views of the bits
-// of a Float64, all of which IEEE 754 and ECMAScript fix exactly. (Math.log, Math.exp, Math.pow … are not so fixed.)
-// Methods and coefficients follow fdlibm (Sun Microsystems 1993, freely distributable; www.netlib.org/fdlibm) and
-// its descendants in FreeBSD msun and musl; written anew for TypeScript.
+// Elementary functions that return identical bits on every JavaScript engine. They use only + - * / sqrt and bit views
+// of a Float64, which IEEE 754 and ECMAScript specify exactly (unlike Math.log, Math.exp, Math.pow …). Methods and
+// coefficients follow fdlibm (Sun Microsystems 1993, freely distributable; www.netlib.org/fdlibm) and its descendants
+// in FreeBSD msun and musl, rewritten for TypeScript.
 
 import { highWord, type int, truncated, upperHalf, withHighWord } from "../portable.js";
 
@@ -19,12 +19,15 @@ const ONE = 0x3ff00000;
 const POWERS_OF_TWO = new Float64Array(2046);
 for (let i = 0, power = TWO_M1022; i < POWERS_OF_TWO.length; i++, power *= 2) POWERS_OF_TWO[i] = power;
 
-/** 2^n for -1022 <= n <= 1023. From a table: a processor waits long to read as one number what it has just written as two halves. */
+/**
+ * Returns 2^n for -1022 <= n <= 1023. Uses a table, because a CPU stalls when it reads as one float what it just wrote
+ * as two halves.
+ */
 function powerOfTwo(n: int): number {
   return POWERS_OF_TWO[1022 + n];
 }
 
-/** x * 2^n for any n a result of exp or pow may need, |n| <= 2000. */
+/** Returns x * 2^n for |n| <= 2000, which covers every result of `exp` and `pow`. */
 function scaled(x: number, n: int): number {
   if (n > 1023) return x * TWO_1023 * powerOfTwo(n - 1023 > 1023 ? 1023 : n - 1023);
   if (n >= -1022) return x * powerOfTwo(n);
@@ -32,14 +35,14 @@ function scaled(x: number, n: int): number {
   return x * (TWO_M1022 * 9007199254740992) * powerOfTwo(rest < -1022 ? -1022 : rest);
 }
 
-/** c[0] + c[1]·x + c[2]·x² + …, by Horner's rule. */
+/** Evaluates c[0] + c[1]·x + c[2]·x² + … by Horner's rule. */
 export function polynomial(c: readonly number[], x: number): number {
   let sum = c[c.length - 1];
   for (let i = c.length - 2; i >= 0; i--) sum = c[i] + x * sum;
   return sum;
 }
 
-/** (ln(1+f) - f + f²/2) by the odd series in s = f/(2+f); sqrt(1/2) <= 1+f < sqrt(2). */
+/** Returns ln(1+f) - f + f²/2 by the odd series in s = f/(2+f), for sqrt(1/2) <= 1+f < sqrt(2). */
 function logSeries(f: number, halfSquare: number): number {
   const s = f / (2 + f);
   const z = s * s;
@@ -61,7 +64,7 @@ export function log(x: number): number {
   return x < 1 ? +logTimes(x * TWO_54, -54) : +logTimes(x / TWO_54, 54);
 }
 
-/** ln(x * 2^more) for 2^-1022 <= x < 2^1022. */
+/** Returns ln(x * 2^exponent) for 2^-1022 <= x < 2^1022. */
 function logTimes(x: number, more: number): number {
   const nearest = ((highWord(x) + (ONE - SQRT_HALF)) >> 20) - 1023;
   const k = nearest + more;
@@ -70,7 +73,9 @@ function logTimes(x: number, more: number): number {
   return logSeries(f, halfSquare) + k * LN2_LO - halfSquare + f + k * LN2_HI;
 }
 
-/** ln(1 + x) without loss for small x, error below 1 ulp. log1p(-1) = -Infinity, NaN below -1. */
+/**
+ * Returns ln(1 + x) without cancellation for small x, with an error below 1 ulp. log1p(-1) = -Infinity; NaN below -1.
+ */
 export function log1p(x: number): number {
   if (!(x > -1)) return x === -1 ? -Infinity : NaN;
   if (x === Infinity) return x;
@@ -89,7 +94,7 @@ export function log1p(x: number): number {
   return logSeries(f, halfSquare) + (k * LN2_LO + correction) - halfSquare + f + k * LN2_HI;
 }
 
-/** r - r²·P(r²), from which exp(r) = 1 + r + r·c/(2-c); |r| <= ln(2)/2. */
+/** Returns c = r - r²·P(r²), such that exp(r) = 1 + r + r·c/(2-c), for |r| <= ln(2)/2. */
 function expRemainder(r: number): number {
   const z = r * r;
   return (
@@ -115,7 +120,7 @@ export function exp(x: number): number {
   return k >= -1022 && k <= 1023 ? y * powerOfTwo(k) : +scaled(y, k);
 }
 
-/** e^x - 1 without loss for small x, error below 1 ulp. */
+/** Returns e^x - 1 without cancellation for small x, with an error below 1 ulp. */
 export function expm1(x: number): number {
   if (Number.isNaN(x) || x >= 709.782712893384) return Number.isNaN(x) ? x : exp(x);
   if (x < -38) return -1;
@@ -150,7 +155,10 @@ export function expm1(x: number): number {
   return (r - (e + powerOfTwo(-k)) + 1) * powerOfTwo(k);
 }
 
-/** x^y for x >= 0, error below 2 ulp; NaN for x < 0. log2(x) is carried in two parts of 64 bits together. */
+/**
+ * Returns x^y for x >= 0, with an error below 2 ulp; NaN for x < 0. log2(x) is carried as a high and a low part, 64
+ * bits in total.
+ */
 export function pow(x: number, y: number): number {
   if (y === 0) return 1;
   if (y === 1 || Number.isNaN(x)) return x;
@@ -172,7 +180,7 @@ export function pow(x: number, y: number): number {
   n += (bits >> 20) - 1023;
   const fraction = bits & 0xfffff;
   let high = fraction | ONE;
-  // a is brought near 1 or 1.5: [sqrt(3)/2, sqrt(3/2)] or [sqrt(3/2), sqrt(3)].
+  // Reduce a to near 1 or 1.5: [sqrt(3)/2, sqrt(3/2)] or [sqrt(3/2), sqrt(3)].
   const nearer = fraction > 0x3988e && fraction < 0xbb67a ? 1.5 : 1;
   if (fraction >= 0xbb67a) {
     n += 1;

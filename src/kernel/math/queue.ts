@@ -1,10 +1,10 @@
 import { exp } from "./maths.js";
 
 /**
- * Erlang's C: the probability that an arrival at an M/M/c queue has to wait, C = c·B / (c − a·(1 − B)), from the blocking
- * probability of the same servers without a queue, B(0) = 1, B(k) = a·B(k−1) / (k + a·B(k−1)), which keeps its digits for any c.
- * `servers` c ≥ 1, a whole number; `load` a = λ/μ ≥ 0 in Erlangs; from c on there is no steady state and all wait: 1.
- * Source: documentation of the GNU Octave package "queueing", erlangc and erlangb, for the formula.
+ * The Erlang C formula: the probability that an arrival at an M/M/c queue has to wait, C = c·B / (c − a·(1 − B)). B is
+ * the Erlang B blocking probability, from the recursion B(0) = 1, B(k) = a·B(k−1) / (k + a·B(k−1)), which is stable for
+ * any c. `servers` is the integer c ≥ 1; `load` is a = λ/μ ≥ 0 in erlangs. For a ≥ c there is no steady state and the
+ * result is 1. Source of the formula: documentation of the GNU Octave package "queueing", erlangc and erlangb.
  */
 export function erlangC(servers: number, load: number): number {
   if (load >= servers) return 1;
@@ -13,23 +13,25 @@ export function erlangC(servers: number, load: number): number {
   return (servers * blocked) / (servers - load * (1 - blocked));
 }
 
-/** How long a request takes from its arrival to its answer, as a distribution. Seconds. */
+/** The distribution of a request's time from arrival to response, in seconds. */
 export interface Sojourn {
   readonly mean: number;
-  /** P(longer than t). */
+  /** Returns the probability that a request takes longer than t. */
   tail(t: number): number;
-  /** ∫ from t ≥ 0 to infinity of the tail. */
+  /** Returns the integral of the tail from t ≥ 0 to infinity. */
   beyond(t: number): number;
 }
 
-/** Rates closer than this, relatively, are pulled apart, so that their difference can be divided by. */
+/**
+ * Rates whose relative difference is smaller than this are moved apart, so that dividing by their difference is safe.
+ */
 const APART = 1e-6;
 
 /**
- * The sojourn in a steady M/M/c queue: an Exp(μ) service, and before it with probability C a wait, which is Exp(cμ − λ) as
- * each arrival in a full house sees a geometric number before it. Their sum has the tail
- * e^(−μt) + C·μ·(e^(−μt) − e^(−rt)) / (r − μ) with r = cμ − λ.
- * `arrivals` λ and `service` μ (of one server) a second; needs λ < cμ.
+ * Returns the steady-state sojourn time in an M/M/c queue: an Exp(μ) service time, preceded with probability C by a
+ * wait. The wait is Exp(cμ − λ), because an arrival that finds all servers busy sees a geometric number ahead of it.
+ * The sum has the tail e^(−μt) + C·μ·(e^(−μt) − e^(−rt)) / (r − μ), with r = cμ − λ. `arrivals` (λ) and `service` (μ,
+ * of one server) are per second; requires λ < cμ.
  */
 export function sojourn(servers: number, service: number, arrivals: number): Sojourn {
   const wait = erlangC(servers, arrivals / service);

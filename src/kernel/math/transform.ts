@@ -3,20 +3,27 @@ import type { Empirical } from "../distributions/empirical.js";
 import type { Law } from "../distributions/law.js";
 import { exp, expm1, log1p } from "./maths.js";
 
-/** The hazard that a duration has come to is exponential; its logarithm lies between these but for 10⁻¹⁸, and is met so closely. */
+/**
+ * The quadrature grid for ln H(X). H(X) is standard exponential, so its logarithm lies within these limits except with
+ * probability 10⁻¹⁸.
+ */
 const HAZARDS = { from: -42, to: 6.5, step: 1 / 16 } as const;
 
 /**
- * E[(e^−sX − 1 + sX)/s²] of a law at a rate s > 0: how much of a rival that strikes at that rate the law lets by beyond what its mean
- * says. Half the second moment for small s, yet finite where that is not. By the trapezoidal rule over ln H(X), which is as good as
- * exact for smooth laws.
+ * Returns E[(e^−sX − 1 + sX)/s²] for s > 0, the second-order remainder of the Laplace transform. It measures how the
+ * chance that a competing event of rate s occurs during X departs from what the mean implies. For small s it is half
+ * the second moment, but it stays finite where that does not. Uses the trapezoidal rule over ln H(X), which is
+ * practically exact for smooth distributions.
  */
 export const secondOrder = (law: Law, s: number): number => expected(law, (x) => bendOf(s * x) * x * x);
 
-/** E[X; X ≤ most]: what durations up to there add to the mean. */
+/** Returns E[X; X ≤ max], the contribution to the mean of durations up to `max`. */
 export const meanUpTo = (law: Law, most: number): number => expected(law, (x) => x, most);
 
-/** E[f(X); X ≤ most]. Up to there ln H is that of a law of its own, whose hazard is exponential as well. */
+/**
+ * Returns E[f(X); X ≤ max]. It integrates over the distribution truncated at `max`, whose cumulative hazard is again
+ * standard exponential.
+ */
 function expected(law: Law, f: (x: number) => number, most = Number.POSITIVE_INFINITY): number {
   if (law.kind === "empirical") {
     const { values } = law as Empirical;
@@ -34,7 +41,7 @@ function expected(law: Law, f: (x: number) => number, most = Number.POSITIVE_INF
   return share * sum * HAZARDS.step;
 }
 
-/** (e^−x − 1 + x)/x², without loss for small x. */
+/** Returns (e^−x − 1 + x)/x² without cancellation for small x. */
 function bendOf(x: number): number {
   if (x > 0.02) return (expm1(-x) + x) / (x * x);
   return 1 / 2 - (x / 6) * (1 - (x / 4) * (1 - (x / 5) * (1 - (x / 6) * (1 - x / 7))));

@@ -1,7 +1,7 @@
 import { imul, type int, truncated } from "../portable.js";
 import { Stream } from "./stream.js";
 
-/** The finaliser of MurmurHash3: a permutation of 32-bit integers in which each input bit moves every output bit. */
+/** The MurmurHash3 finalizer: a permutation of 32-bit integers in which every input bit affects every output bit. */
 export function mix(h: int): int {
   h = imul(h ^ (h >>> 16), 0x85ebca6b);
   h = imul(h ^ (h >>> 13), 0xc2b2ae35);
@@ -9,43 +9,49 @@ export function mix(h: int): int {
 }
 
 class Keyed extends Stream {
-  /** The turn in which it was last seeded. */
+  /** The epoch in which the stream was last seeded. */
   seededAt: int = 0;
 }
 
-/** Stands where a stream has not been drawn from yet. */
+/** Placeholder for streams that have not been drawn from yet. */
 const UNUSED = new Keyed();
 
-/** Random streams by number. What one gives in a replication depends on the master key, the replication and its own hash alone. */
+/**
+ * Random streams by index. A stream's output in a replication depends only on the master key, the replication number
+ * and the stream's own hash.
+ */
 export class KeyedStreams {
   private readonly streams: Keyed[] = [];
   private turn: int = 1;
   private low: int = 0;
   private high: int = 0;
 
-  /** @param master four integers. @param hashes two for each stream. */
+  /**
+   * @param master four integers.
+   * @param hashes two integers per stream.
+   */
   constructor(
     readonly master: Int32Array,
     readonly hashes: Int32Array,
   ) {
-    // Of thousands of streams most are never drawn from.
+    // Allocate lazily: of thousands of streams, most are never drawn from.
     for (let i = 0; i < hashes.length >> 1; i++) this.streams.push(UNUSED);
   }
 
-  /** Moves every stream to the start of replication r, an integer from 0 to 2^53 - 1. Costs the same for any number. */
+  /** Moves every stream to the start of replication r, an integer from 0 to 2^53 - 1, in constant time. */
   replication(r: number): void {
     this.low = truncated(r);
     this.high = truncated(r / 4294967296);
     this.turn = (this.turn + 1) | 0;
   }
 
-  /** Stream i in the present replication (0 before the first call of `replication`). */
+  /** Returns stream i for the current replication (replication 0 until `startReplication` is called). */
   of(i: int): Stream {
     const stream = this.streams[i];
     return stream.seededAt === this.turn ? stream : this.reseed(i);
   }
 
-  /** Stream i, for who tells it where it stands in the present replication. */
+  /** Returns stream i marked as seeded for the current replication. The caller must set its state. */
   protected unseeded(i: int): Stream {
     if (this.streams[i] === UNUSED) this.streams[i] = new Keyed();
     this.streams[i].seededAt = this.turn;
@@ -53,8 +59,8 @@ export class KeyedStreams {
   }
 
   /**
-   * Master, name and replication through two rounds of MurmurHash3-like mixing. Every step can be undone, so under one
-   * master no two pairs (name hash, replication) share a state.
+   * Seeds a stream from the master key, its name hash and the replication, with two rounds of MurmurHash3-like mixing.
+   * Every step is invertible, so under one master key no two pairs (name hash, replication) share a state.
    */
   private reseed(i: int): Stream {
     const stream = this.unseeded(i);

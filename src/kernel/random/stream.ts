@@ -13,27 +13,27 @@ import {
 
 /** 2^-52. */
 const UNIFORM_STEP = 2.220446049250313e-16;
-/** The 24 bits left of the word that chose the layer, as a fraction. */
+/** 2^-24: scales the 24 bits that remain of the word that chose the ziggurat layer to a fraction. */
 const STEP = 5.9604644775390625e-8;
 const HALF_STEP = STEP / 2;
 
 /**
- * A stream of random numbers: the sfc32 generator (Chris Doty-Humphrey, PractRand), 128 bits of state in four
- * integers. The same seed gives the same numbers on every engine. Drawing allocates nothing: the plus before a call says
- * that its result is a number, without which the compiler would put both ways of a draw on the heap.
+ * A stream of random numbers from the sfc32 generator (Chris Doty-Humphrey, PractRand), with 128 bits of state in four
+ * integers. A seed gives the same numbers on every engine. Drawing allocates nothing: the unary plus before slow-path
+ * calls tells the JIT compiler that the result is a number, without which it would box the results of both paths.
  */
 export class Stream {
   private a: int = 0;
   private b: int = 0;
   private c: int = 0;
   private counter: int = 0;
-  /** The second word of `pair`. */
+  /** The second output of `nextPair`. */
   private low: int = 0;
 
-  /** Starts the stream anew from 128 bits, given as four 32-bit integers. */
+  /** Seeds the stream from 128 bits, given as four 32-bit integers. */
   seed(a: int, b: int, c: int, d: int): void {
     let counter = d | 0;
-    // Twelve times `uint32`, without a walk through memory.
+    // Twelve warm-up steps of `uint32`, inlined to keep the state in registers.
     for (let i = 0; i < 12; i++) {
       const out = (a + b + counter) | 0;
       counter = (counter + 1) | 0;
@@ -47,7 +47,7 @@ export class Stream {
     this.counter = counter;
   }
 
-  /** Writes where the stream stands into four integers from `at` on. */
+  /** Writes the generator's state to four integers starting at `at`. */
   save(into: Int32Array, at: int): void {
     into[at] = this.a;
     into[at + 1] = this.b;
@@ -55,7 +55,7 @@ export class Stream {
     into[at + 3] = this.counter;
   }
 
-  /** Goes on from where a stream stood when it was saved. */
+  /** Restores a state written by `save`. */
   load(from: Int32Array, at: int): void {
     this.a = from[at];
     this.b = from[at + 1];
@@ -74,7 +74,10 @@ export class Stream {
     return unsigned(out);
   }
 
-  /** Two of them as signed integers, without a walk through memory in between: gives the first, and leaves the second in `low`. */
+  /**
+   * Generates two signed 32-bit outputs without storing the state in between. Returns the first and leaves the second
+   * in `low`.
+   */
   private pair(): int {
     const { b, c, counter } = this;
     const high = (this.a + b + counter) | 0;
@@ -114,7 +117,7 @@ export class Stream {
     return Math.abs(x) < NORMAL_INNER[i] ? x : +this.normalOutside(i, x);
   }
 
-  /** The 1 % of draws that fall into the sliver of layer i along the density, or into the tail. */
+  /** Handles the 1% of ziggurat draws that fall into the wedge of layer i or into the tail. */
   private exponentialOutside(i: int, x: number): number {
     if (i === 0) return EXPONENTIAL_TAIL + this.exponential();
     const floor = EXPONENTIAL_DENSITY[i];
@@ -124,7 +127,7 @@ export class Stream {
 
   private normalOutside(i: int, x: number): number {
     if (i === 0) {
-      // Marsaglia's tail: a shifted exponential, thinned.
+      // Marsaglia's tail method: rejection sampling from a shifted exponential.
       for (;;) {
         const beyond = this.exponential() / NORMAL_TAIL;
         if (2 * this.exponential() > beyond * beyond) return x < 0 ? -NORMAL_TAIL - beyond : NORMAL_TAIL + beyond;

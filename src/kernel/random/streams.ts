@@ -16,8 +16,8 @@ function writeHash(text: string, into: Int32Array, at: number): void {
 }
 
 /**
- * The 128-bit key that a person's seed, any string, stands for: four integers of seedrandom's ARC4, which sees only
- * the low byte of a character, so the whole string's hash is part of what it is given.
+ * Derives the 128-bit master key (four integers) from a user's seed, which may be any string. It uses seedrandom's
+ * ARC4, which sees only the low byte of each character, so a hash of the whole string is appended.
  */
 export function masterKey(seed: string): Int32Array {
   const hash = new Int32Array(2);
@@ -26,12 +26,12 @@ export function masterKey(seed: string): Int32Array {
   return Int32Array.from({ length: 4 }, () => random.int32());
 }
 
-/** Names of streams, each with its 64-bit hash. */
+/** The 64-bit hashes of a list of stream names. */
 export class StreamNames {
   /** Two integers for each name. */
   readonly hashes: Int32Array;
 
-  /** @throws RangeError when two names are equal (or, never seen, have the same hash). */
+  /** @throws RangeError if two names are equal or have the same hash (never observed). */
   constructor(names: readonly string[]) {
     this.hashes = new Int32Array(2 * names.length);
     for (let i = 0; i < names.length; i++) writeHash(names[i], this.hashes, 2 * i);
@@ -40,7 +40,7 @@ export class StreamNames {
 
   private tellApart(names: readonly string[]): void {
     const { hashes } = this;
-    // By as much of both halves as a number holds: sorted, equal ones are neighbours.
+    // Fast check: sort by as many bits of the hash as a float holds, so that duplicates are adjacent.
     const keys = Float64Array.from(names, (_, i) => hashes[2 * i] * 4294967296 + hashes[2 * i + 1]).sort();
     if (!keys.some((key, i) => key === keys[i - 1])) return;
     const seen = new Map<string, string>();
@@ -54,22 +54,23 @@ export class StreamNames {
 }
 
 /**
- * Random streams by name. What stream `names[i]` gives in replication r depends on the master key, r and that name
- * alone: adding, removing or reordering names, or the order of replications, moves nobody else's draws.
+ * Random streams by name. The output of stream `names[i]` in replication r depends only on the master key, r and that
+ * name. Adding, removing or reordering names or replications changes no other draws, which gives compared designs
+ * common random numbers.
  */
 export class Streams extends KeyedStreams {
   constructor(master: Int32Array, names: StreamNames | readonly string[]) {
     super(master.slice(0, 4), (names instanceof StreamNames ? names : new StreamNames(names)).hashes);
   }
 
-  /** Where every stream stands in the present replication: four integers for each. */
+  /** Returns the state of every stream in the current replication, four integers each. */
   positions(): Int32Array {
     const positions = new Int32Array(2 * this.hashes.length);
     for (let i = 0; 4 * i < positions.length; i++) this.of(i).save(positions, 4 * i);
     return positions;
   }
 
-  /** Moves every stream to where it, or its like under the same names, stood. */
+  /** Restores states from `saveStates`, taken from this object or from another with the same names. */
   moveTo(positions: Int32Array): void {
     for (let i = 0; 4 * i < positions.length; i++) this.unseeded(i).load(positions, 4 * i);
   }

@@ -1,17 +1,17 @@
 import { exp, log } from "../math/maths.js";
 import { erfc } from "../math/special/erf.js";
 
-// Ziggurats of 256 layers of equal area (Marsaglia & Tsang 2000), with the layer chosen by bits that do not serve the
-// position (Doornik 2005). Layer i reaches from 0 to X[i]; layer 0 is the base with the tail. The tables and the rare
-// second look use deterministic maths, the common path only multiplication and comparison.
+// Tables for the ziggurat method, with 256 layers of equal area (Marsaglia & Tsang 2000). The layer is chosen by bits
+// that are not used for the position (Doornik 2005). Layer i spans 0 to X[i]; layer 0 is the base, including the tail.
+// The tables and the rare slow path use deterministic math; the fast path only multiplies and compares.
 const LAYERS = 256;
 export const EXPONENTIAL_TAIL = 7.69711747013104972;
 export const NORMAL_TAIL = 3.6541528853610088;
 
 interface Ziggurat {
-  /** Width of layer i over 2^32 (or 2^31 where the position carries a sign). */
+  /** Width of layer i divided by 2^32 (by 2^31 if the position is signed). */
   readonly scale: Float64Array;
-  /** Positions of layer i below inner[i] lie under the density for certain. */
+  /** Positions in layer i below `inner[i]` are certain to lie under the density. */
   readonly inner: Float64Array;
   /** Density at the outer edge of layer i. */
   readonly density: Float64Array;

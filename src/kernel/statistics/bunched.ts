@@ -2,11 +2,11 @@ import type { Events } from "./events.js";
 import { compensatedSum, squaresAbout } from "./sum.js";
 
 /**
- * What totals by replication tell of events that are not recorded one by one. Each replication with something in it is one event at
- * least. Where nearly all have something, there were more: sums of so many events of equal size spread as these do,
- * n·mean²/variance, which of a compound Poisson process is its effective number of events. Of few replications the spread is not
- * known well enough for that. Where a total can be no more than `most`, its odds spread more than it does itself, by what is left:
- * that is what `positiveTotalInterval` goes by.
+ * Infers event statistics from per-replication totals, for events that are not recorded individually. Each nonzero
+ * total is at least one event. If nearly all are nonzero there were more: n·mean²/variance events of equal size would
+ * give the observed spread, which is the effective number of events of a compound Poisson process. With few
+ * replications the variance is too uncertain for that. If a total is bounded by `max`, the spread of its odds is used,
+ * which is larger by the factor 1/(1 − mean/max), because `compoundPoissonInterval` works with the odds.
  */
 export function bunched(totals: Float64Array, most = Number.POSITIVE_INFINITY): Events {
   let count = 0;

@@ -1,10 +1,10 @@
 import { log } from "../math/maths.js";
 import type { Interval } from "./interval.js";
 
-/** A figure with its interval, of which the level is 1 where it is exact: then low = high = mean. */
+/** A value with its confidence interval. An exact value has level 1 and low = high = mean. */
 export type Estimate = Interval;
 
-/** A distribution of durations, in seconds. */
+/** Summary statistics of a distribution of durations, in seconds. */
 export interface Quantiles {
   readonly mean: Estimate;
   readonly p5: Estimate;
@@ -15,25 +15,28 @@ export interface Quantiles {
   readonly count: number;
 }
 
-/** A figure without error: it comes from the exact reading, or is so by the model's assumptions. */
+/**
+ * Returns an estimate without error, for a value that comes from the exact solver or follows from the model's
+ * assumptions.
+ */
 export const exactly = (mean: number): Interval => ({ mean, low: mean, high: mean, level: 1 });
 
-/** A figure about which this run says nothing. */
+/** The estimate of a metric about which a run has no information. */
 export const UNKNOWN: Interval = { mean: null, low: 0, high: Number.POSITIVE_INFINITY, level: 1 };
 
-/** The same figure in another unit; factor > 0. */
+/** Multiplies an estimate and its interval by `factor` > 0, as when converting units. */
 export function times(estimate: Interval, factor: number): Interval {
   const { mean, low, high, level } = estimate;
   return { mean: mean === null ? null : mean * factor, low: low * factor, high: high * factor, level };
 }
 
-/** The same figure moved by a constant. */
+/** Adds a constant to an estimate and its interval. */
 export function plus(estimate: Interval, constant: number): Interval {
   const { mean, low, high, level } = estimate;
   return { mean: mean === null ? null : mean + constant, low: low + constant, high: high + constant, level };
 }
 
-/** A figure of which it is known what it is at most. */
+/** Limits the upper bound of an estimate to a known maximum. */
 export const atMost = (most: number, { mean, low, high, level }: Interval): Interval => ({
   mean,
   low,
@@ -41,16 +44,16 @@ export const atMost = (most: number, { mean, low, high, level }: Interval): Inte
   level,
 });
 
-/** A share of something: no more than all of it. */
+/** Limits the upper bound of an estimated fraction to 1. */
 export const atMostAll = (share: Interval): Interval => atMost(1, share);
 
-/** whole − x, for x in [0, whole]: availability from unavailability. */
+/** Returns whole − x for an estimate x in [0, whole], such as availability from unavailability. */
 export function complement(estimate: Interval, whole = 1): Interval {
   const { mean, low, high, level } = estimate;
   return { mean: mean === null ? null : whole - mean, low: Math.max(0, whole - high), high: whole - low, level };
 }
 
-/** −log10 of an unavailability: 0.001 is three nines. */
+/** Returns −log10 of an unavailability: 0.001 is three nines. */
 export function nines(unavailability: Interval): Interval {
   const { mean, low, high, level } = unavailability;
   const of = (u: number) => (u > 0 ? -log(u) / Math.LN10 : Number.POSITIVE_INFINITY);
@@ -58,8 +61,8 @@ export function nines(unavailability: Interval): Interval {
 }
 
 /**
- * The sum of figures that may come from the same events, so that their errors add up. What was never seen counts as nothing in the mean, and with
- * its bound in the interval; there is no mean where nothing was seen at all, or one of them is unknown.
+ * Sums estimates that may come from the same events, so their bounds add linearly. An unobserved term adds 0 to the
+ * mean and its bound to the interval. The mean is null if nothing was observed at all, or if a term is unknown.
  */
 export function inAll(figures: readonly Interval[]): Interval {
   const sum = figures.reduce((all, one) => together(all, { ...one, mean: one.mean ?? 0 }), exactly(0));
@@ -68,15 +71,15 @@ export function inAll(figures: readonly Interval[]): Interval {
   return isKnown ? sum : { ...sum, mean: null };
 }
 
-/** The sum of two figures, its interval that of both at their ends. */
+/** Sums two possibly dependent estimates by adding their bounds. */
 export function together(a: Interval, b: Interval): Interval {
   const mean = a.mean === null || b.mean === null ? null : a.mean + b.mean;
   return { mean, low: a.low + b.low, high: a.high + b.high, level: Math.min(a.level, b.level) };
 }
 
 /**
- * The difference of two independent figures. Its ends are as far from it as both ends are apart together, by Pythagoras:
- * G. Y. Zou and A. Donner, Statistics in Medicine 27, 2008. Where one of them was not seen, only bounds.
+ * Subtracts two independent estimates, combining their margins in quadrature (MOVER: G. Y. Zou and A. Donner,
+ * Statistics in Medicine 27, 2008). If either was not observed, returns only bounds.
  */
 export function minus(a: Interval, b: Interval): Interval {
   const level = Math.min(a.level, b.level);
@@ -88,8 +91,8 @@ export function minus(a: Interval, b: Interval): Interval {
 }
 
 /**
- * The sum of two independent figures, its error found in the same way. What was never seen of one counts as nothing in the sum, and with
- * its bound in the interval.
+ * Sums two independent estimates, combining their margins in quadrature (MOVER). An unobserved term adds 0 to the mean
+ * and its bound to the interval.
  */
 export function added(a: Interval, b: Interval): Interval {
   const [x, y] = [a.mean ?? 0, b.mean ?? 0];

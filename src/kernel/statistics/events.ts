@@ -1,4 +1,7 @@
-/** What is kept of a set of sized events (outages and their lengths) to judge how much they tell. */
+/**
+ * Sufficient statistics of events that have a size, such as outages and their durations, for judging how informative
+ * they are.
+ */
 export interface Events {
   readonly count: number;
   /** Σ size. */
@@ -8,8 +11,9 @@ export interface Events {
 }
 
 /**
- * (Σ size)²/Σ size²: how many events of equal size would say as much about the total. At most the count; far below it
- * when a few long outages make up most of the downtime. Source: L. Kish, Survey Sampling, 1965. 0 without events.
+ * Returns the effective sample size (Σ size)²/Σ size²: the number of equal-sized events that would estimate the total
+ * equally well, or 0 without events. It is at most the count, and far less when a few long outages make up most of the
+ * downtime. Source: L. Kish, Survey Sampling, 1965.
  */
 export function effectiveEvents({ sum, sumOfSquares }: Events): number {
   return sumOfSquares > 0 ? (sum / sumOfSquares) * sum : 0;

@@ -1,6 +1,6 @@
 /**
- * An estimate with its confidence interval. Nothing seen: mean null, and the ends say what can still be claimed.
- * An end about which the data say nothing is infinite.
+ * An estimate with its confidence interval. If nothing was observed, `mean` is null and the bounds say what can still
+ * be claimed. A bound on which the data give no information is infinite.
  */
 export interface Interval {
   readonly mean: number | null;

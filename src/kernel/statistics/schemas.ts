@@ -7,10 +7,10 @@ export const number = z.number();
 export const text = z.string();
 export const texts = z.array(text);
 
-/** A number that may be without end. JSON has no word for that, and null in its place. */
+/** A number that may be infinite. JSON cannot represent infinity, so it has null instead. */
 export const endless = number.nullable() as unknown as z.ZodType<number>;
 
-/** What a form holds, as programs have it: nobody changes an answer. */
+/** The type that a result schema describes, made deeply read-only because results are never modified. */
 export type Filled<Form extends z.ZodType> = Lasting<z.output<Form>>;
 type Lasting<Value> = Value extends Estimate
   ? Estimate
@@ -22,7 +22,7 @@ type Lasting<Value> = Value extends Estimate
         ? { readonly [Key in keyof Value]: Lasting<Value[Key]> }
         : Value;
 
-/** An estimate with its interval. */
+/** An estimate with its confidence interval. */
 export const estimate = z
   .object({
     mean: number.nullable().describe("Null when nothing was seen, or nothing is known."),
@@ -34,9 +34,9 @@ export const estimate = z
 
 export const estimates = z.record(z.string(), estimate);
 
-/** A distribution of durations. */
+/** Summary statistics of a distribution of durations. */
 export const quantiles = z
   .object({ mean: estimate, p5: estimate, p50: estimate, p95: estimate, p99: estimate, max: number, count: number })
   .meta({ id: "Quantiles", description: "A distribution of durations, in seconds." });
-/** The same where none may have been seen. */
+/** Summary statistics of durations, or null if none were observed. */
 export const spread = quantiles.nullable();

@@ -1,6 +1,6 @@
 /**
- * The sum of the numbers in the order given, with Neumaier's compensation: the error does not grow with their count.
- * Source: A. Neumaier, ZAMM 54, 1974. What an addition loses is found by a two-sum, which needs no comparison.
+ * Sums numbers in the given order with Neumaier's compensation, so that the rounding error does not grow with their
+ * count (A. Neumaier, ZAMM 54, 1974). Each addition's error is found with the branch-free TwoSum algorithm.
  */
 export function compensatedSum(values: ArrayLike<number>): number {
   let sum = 0;
@@ -15,7 +15,7 @@ export function compensatedSum(values: ArrayLike<number>): number {
   return Number.isFinite(sum) ? sum + lost : sum;
 }
 
-/** The same of the squares of their distances from a centre. */
+/** Returns the compensated sum of the squared distances of the values from `center`. */
 export function squaresAbout(centre: number, values: ArrayLike<number>): number {
   const squares = new Float64Array(values.length);
   for (let i = 0; i < values.length; i++) squares[i] = (values[i] - centre) * (values[i] - centre);

@@ -1,4 +1,4 @@
-/** The call that made something: whoever repeats it, in whatever thread or on whatever machine, has the same. */
+/** The factory call that created an object. Repeating it on any thread or machine creates an equal object. */
 interface Recipe {
   readonly name: string;
   readonly given: readonly unknown[];
@@ -8,8 +8,8 @@ const makers = new Map<string, (...given: never) => object>();
 const recipes = new WeakMap<object, Recipe>();
 
 /**
- * The same pure function, whose results remember how they were made. Laws and models hold functions, which cannot be sent anywhere;
- * their recipes can.
+ * Wraps a pure factory so that its results remember the call that created them. Distributions and models contain
+ * functions and cannot be serialized, but their recipes can.
  */
 export function withRecipe<Given extends unknown[], Made extends object>(
   name: string,
@@ -25,9 +25,13 @@ export function withRecipe<Given extends unknown[], Made extends object>(
   return maker;
 }
 
+/** Returns the factory call that created an object, if the factory was wrapped by `defineReplayableFactory`. */
 export const recipeOf = (made: object): Recipe | undefined => recipes.get(made);
 
-/** @throws Error for a recipe whose module is not loaded. */
+/**
+ * Recreates an object by repeating its factory call.
+ * @throws Error if the factory's module is not loaded.
+ */
 export function madeBy({ name, given }: Recipe): object {
   const maker = makers.get(name);
   if (!maker) throw new Error(`no recipe is called "${name}"`);

@@ -1,38 +1,49 @@
-/** A call of a pure function that may be made elsewhere, or may have been made before. Its result is plain data. */
+/** A call of a pure function that may run elsewhere or be served from a cache. Its result is plain data. */
 export interface Task<Result = unknown> {
   readonly name: string;
-  /** Plain data, and things with a recipe. Tasks that share this object share its packing and unpacking. */
+  /**
+   * The input: plain data and objects that have a recipe. Tasks that share this object also share its serialization.
+   */
   readonly about: object;
-  /** Which part of that: the first replication and how many, say. */
+  /** Which piece of the input to compute, such as the first replication and the count. */
   readonly part: readonly number[];
-  /** True: it is not sent anywhere, as its own tasks keep all busy. */
+  /** True if the task always runs on the calling thread, because its subtasks keep all workers busy. */
   readonly staysHere?: boolean;
-  /** Does it here and now. */
+  /** Runs the task synchronously on this thread. */
   readonly run: () => Result;
 }
 
-/** A task that is under way. */
+/** A task that has been submitted to a pool. */
 export interface Begun<Result> {
-  /** Waits for it, or does it. @throws what the task throws. */
+  /**
+   * Waits for the result, or runs the task here.
+   * @throws whatever the task throws.
+   */
   result(): Result;
-  /** Nobody will ask. */
+  /** Abandons the task; its result will not be requested. */
   drop(): void;
 }
 
-/** Those who help: threads, a queue, a folder of results. They change how long an answer takes, never what it is. */
+/**
+ * Runs tasks on threads, through a queue or from a directory of cached results. A pool affects how long a result takes,
+ * never its value.
+ */
 export interface Pool {
-  /** How many tasks are worth beginning before their results are needed; 0 while one is better off alone. */
+  /** Returns how many tasks are worth submitting before their results are needed; 0 while running inline is faster. */
   room(): number;
   begin<Result>(task: Task<Result>): Begun<Result>;
-  /** Told which share of some work is done, so that it sees early whether that will be long; null where its end is not known. */
+  /**
+   * Reports the completed fraction of some work, so that the pool can tell early whether it will be long; null if the
+   * total is unknown.
+   */
   advanced?(work: object, share: number | null): void;
-  /** Of a shard: it is told the bulk of the work, and ends the study there. */
+  /** Present only in a shard: receives the bulk of the tasks and ends the study at that point. */
   divide?(tasks: readonly Task[]): never;
 }
 
 const kinds = new Map<string, (about: never, ...part: never) => unknown>();
 
-/** Makes tasks of a pure function. */
+/** Registers a pure function under a name, and returns a factory of tasks that call it. */
 export function task<About extends object, Part extends number[], Result>(
   name: string,
   run: (about: About, ...part: Part) => Result,
@@ -42,20 +53,23 @@ export function task<About extends object, Part extends number[], Result>(
   return (about, ...part) => ({ name, about, part, run: () => run(about, ...part) });
 }
 
-/** Does a task that came from elsewhere. @throws Error for one whose module is not loaded. */
+/**
+ * Runs a task received from another thread or machine.
+ * @throws Error if the module that defines it is not loaded.
+ */
 export function perform({ name, about, part }: Omit<Task, "run">): unknown {
   const run = kinds.get(name);
   if (!run) throw new Error(`no task is called "${name}"`);
   return run(about as never, ...(part as never));
 }
 
-/** Nobody helps: a task is done when its result is asked for. */
+/** Returns a pool without workers, which runs each task when its result is requested. */
 const alone = (): Pool => ({ room: () => 0, begin: ({ run }) => ({ result: run, drop() {} }) });
 
-/** As no result depends on it, it is not handed down through every study. */
+/** The pool of this thread. No result depends on it, so it is a global rather than a parameter of every study. */
 export let pool = alone();
 
-/** Does some work with a pool; one at a time in a thread. */
+/** Runs `work` with the given pool installed as `currentTaskPool`. Calls on one thread must not overlap. */
 export async function withPool<Result>(helping: Pool, work: () => Result | Promise<Result>): Promise<Result> {
   const before = pool;
   pool = helping;
@@ -66,10 +80,13 @@ export async function withPool<Result>(helping: Pool, work: () => Result | Promi
   }
 }
 
-/** All of a list will be needed, so it is begun so many times further ahead: nobody runs out of tasks while this thread is in a long one. */
+/**
+ * Every task of a list will be needed, so the lookahead is multiplied by this. Workers then do not run dry while this
+ * thread is busy with a long task.
+ */
 const FURTHER = 8;
 
-/** The results of tasks, one after another, while the next ones are under way. */
+/** Yields the results of tasks in order, while the following tasks run in the pool. */
 export function* resultsOf<Result>(tasks: readonly Task<Result>[]): Generator<Result> {
   const begun: Begun<Result>[] = [];
   try {

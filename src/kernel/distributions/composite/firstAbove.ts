@@ -1,8 +1,8 @@
 /**
- * The point at which a non-decreasing function passes `target`: the least float x > 0 with f(x) > target, which for
- * a continuous f is the solution of f(x) = target to the last place or two. Bisection between neighbouring powers
- * of 16 around `near` > 0: some 60 evaluations, slow and certain, for laws without a closed inverse.
- * f must be ≤ target near 0 and > target far out.
+ * Inverts a non-decreasing function: returns the smallest float x > 0 with f(x) > target, which for continuous f solves
+ * f(x) = target to one or two ulps. Brackets by powers of 16 around `near` > 0, then bisects. That takes about 60
+ * evaluations: slow but reliable, for distributions without a closed-form inverse. f must be ≤ target near 0 and >
+ * target for large x.
  */
 export function firstAbove(f: (x: number) => number, target: number, near: number): number {
   let low = near;
@@ -12,7 +12,10 @@ export function firstAbove(f: (x: number) => number, target: number, near: numbe
   return firstAboveBetween(f, target, low, high);
 }
 
-/** The same inside a bracket: f(low) ≤ target < f(high), or low itself when f(low) > target already. */
+/**
+ * Returns the smallest float x with f(x) > target for a non-decreasing f, by bisection within the bracket f(low) ≤
+ * target < f(high). Returns `low` if f(low) > target already.
+ */
 export function firstAboveBetween(f: (x: number) => number, target: number, low: number, high: number): number {
   if (f(low) > target) return low;
   let below = low;

@@ -6,7 +6,7 @@ import { probabilities } from "../parameter.js";
 import { firstAboveBetween } from "./firstAbove.js";
 
 export interface Part {
-  /** Relative to the other parts' weights; kept as a probability. */
+  /** Relative weight on input; normalized to a probability in the distribution. */
   readonly weight: number;
   readonly law: Law;
 }
@@ -17,16 +17,16 @@ export interface Mixture extends Law {
 }
 
 /**
- * One part chosen with a probability in proportion to its weight, then lasting as that part's law says.
- * P(longer than a) = Σ weight·P(part longer than a); what is left at an age comes from a part chosen by who is
- * likely to have got there. The hazard is inverted by bisection between the parts' own inverses.
- * @throws RangeError when there is no part or a weight is impossible.
+ * Creates a mixture, which picks a component with probability proportional to its weight: P(X > a) = Σ
+ * weight·P(component > a). The residual life comes from a component chosen conditionally on survival to that age. The
+ * cumulative hazard is inverted by bisection between the components' own inverses.
+ * @throws RangeError if there is no component or a weight is invalid.
  */
 export const mixture = withRecipe("mixture", ({ parts }: { readonly parts: readonly Part[] }): Mixture => {
   return { kind: "mixture", ...mixed("mixture", parts) };
 });
 
-/** What mixture and hyperexponential share; `name` is for the error texts. */
+/** Builds the fields common to `mixture` and `hyperexponential`. `name` is used in error messages. */
 export function mixed(name: string, given: readonly Part[]): Omit<Mixture, "kind"> {
   const weights = probabilities(
     name,
@@ -37,7 +37,7 @@ export function mixed(name: string, given: readonly Part[]): Omit<Mixture, "kind
 
   const hazards = new Float64Array(parts.length);
 
-  /** −ln Σ w·exp(−H); far out the slowest part's H is taken out first, so that nothing underflows. */
+  /** Returns −ln Σ w·exp(−H). In the far tail the smallest H is factored out first, to avoid underflow. */
   function cumulativeHazard(age: number): number {
     let least = Number.POSITIVE_INFINITY;
     for (let i = 0; i < parts.length; i++) {
@@ -78,7 +78,7 @@ function leastHazard(parts: readonly Part[], age: number): number {
   return parts.reduce((least, { law }) => Math.min(least, law.cumulativeHazard(age)), Number.POSITIVE_INFINITY);
 }
 
-/** Var X = Σ w·(variance of the part + (its mean − the mean)²). */
+/** Returns Var X = Σ w·(component variance + (component mean − mean)²). */
 function spread(parts: readonly Part[], mean: number): number {
   return parts.reduce(
     (sum, { weight, law }) => sum + weight * (law.variance + (law.mean - mean) * (law.mean - mean)),
@@ -86,7 +86,7 @@ function spread(parts: readonly Part[], mean: number): number {
   );
 }
 
-/** One part's law, with chances as the weights, which add up to one but for rounding. */
+/** Picks a component's distribution by weight. The weights sum to 1, up to rounding. */
 function choose(parts: readonly Part[], stream: Stream): Law {
   let left = stream.uniform();
   for (const { weight, law } of parts) {
@@ -96,7 +96,7 @@ function choose(parts: readonly Part[], stream: Stream): Law {
   return parts[parts.length - 1].law;
 }
 
-/** The parts that can last beyond `age`, weighted by their chance of having got there. */
+/** Returns the components that can outlast `age`, with their weights conditioned on survival to that age. */
 function survivingParts(parts: readonly Part[], age: number): Part[] {
   const least = leastHazard(parts, age);
   if (least === Number.POSITIVE_INFINITY) return [];

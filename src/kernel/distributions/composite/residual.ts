@@ -1,7 +1,10 @@
 import { log } from "../../math/maths.js";
 import type { Law } from "../law.js";
 
-/** What is left of a law at an age, from its cumulative hazard and the inverse: the hazard still to come is exponential with mean 1. */
+/**
+ * Returns a sampler of the residual life at a given age, built from the cumulative hazard and its inverse: the
+ * remaining hazard is exponential with mean 1.
+ */
 export function residualByHazard({ cumulativeHazard, inverseHazard }: Pick<Law, "cumulativeHazard" | "inverseHazard">) {
   const residual: Law["residual"] = (age, stream) => {
     const passed = cumulativeHazard(age);

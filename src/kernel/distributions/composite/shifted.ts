@@ -4,14 +4,14 @@ import { requireDuration } from "../parameter.js";
 
 export interface Shifted extends Law {
   readonly kind: "shifted";
-  /** Seconds. */
+  /** The added delay in seconds. */
   readonly by: number;
   readonly law: Law;
 }
 
 /**
- * At least `by` seconds, then as `law` says: H(a) = H_law(a − by) beyond `by`, 0 before.
- * @throws RangeError when `by` is negative or not finite.
+ * Adds a fixed delay of `by` seconds to a distribution: H(a) = H₀(a − by) from `by` on, and 0 before.
+ * @throws RangeError if `by` is negative or not finite.
  */
 export const shifted = withRecipe("shifted", ({ by, law }: { readonly by: number; readonly law: Law }): Shifted => {
   requireDuration("shifted", "by", by);

@@ -2,7 +2,7 @@ import { withRecipe } from "../../tasks/recipes.js";
 import { exponential } from "../exponential.js";
 import type { Law } from "../law.js";
 
-/** The same law in slower time: all that it says takes `factor` > 0 times as long, H(a) = H_law(a/factor). */
+/** Multiplies a duration by `factor` > 0: H(a) = H₀(a/factor). */
 export const stretched = withRecipe("stretched", (law: Law, factor: number): Law => {
   if (law.kind === "immediate" || law.mean === Number.POSITIVE_INFINITY) return law;
   if (law.kind === "exponential") return exponential({ mean: law.mean * factor });

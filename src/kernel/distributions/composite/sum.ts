@@ -12,12 +12,13 @@ export interface Sum extends Law {
   readonly terms: readonly [Law, Law];
 }
 
-/** Moments of the second term that stand for all of them where a survival is asked. */
+/** Number of quantiles of the second term used to approximate the survival function. */
 const POINTS = 128;
 
 /**
- * One thing after another, independent of one another. Mean, variance and samples are exact; P(X + Y > a) is the mean of
- * P(X > a − y) over the middles y of 128 equal shares of Y's law, so `y` should be the narrower of the two.
+ * Returns the distribution of the sum of two independent durations. Mean, variance and samples are exact. P(X + Y > a)
+ * is the average of P(X > a − y) over the midpoints y of 128 equally likely slices of Y, so `y` should be the narrower
+ * of the two.
  */
 export const sumOf = withRecipe("sum", (x: Law, y: Law): Sum => {
   const middles = Float64Array.from({ length: POINTS }, (_, i) => y.inverseHazard(-log1p(-(i + 0.5) / POINTS)));
@@ -51,8 +52,8 @@ export const sumOf = withRecipe("sum", (x: Law, y: Law): Sum => {
 const survival = (law: Law, age: number): number => 1 + expm1(-law.cumulativeHazard(age));
 
 /**
- * Several things one after another, independent of one another. Fixed
- * times add up to one; of the others the wider stand first (see `sumOf`).
+ * Returns the distribution of the sum of independent durations. Constants are merged into one shift; the others are
+ * convolved in order of decreasing variance (see `convolve`).
  */
 export function inTurn(laws: readonly Law[]): Law {
   const fixed = laws.filter(({ variance }) => variance === 0).reduce((sum, { mean }) => sum + mean, 0);

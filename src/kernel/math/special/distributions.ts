@@ -3,9 +3,9 @@ import { exp, expm1, log, log1p, polynomial } from "../maths.js";
 import { erfc, erfcScaled } from "./erf.js";
 import { lnGamma } from "./lnGamma.js";
 
-// Distribution functions and their inverses, deterministic. Sources: W. J. Cody 1969 (splitting exp(-z²/2));
-// M. J. Wichura 1988, AS 241 (normal quantile); C. Loader 2000 (densities through deviances, so that large parameters
-// cost no digits); series and continued fractions of DLMF 8.7, 8.9 and 8.17(v).
+// Deterministic distribution functions and their inverses. Sources: W. J. Cody 1969 (splitting exp(-z²/2)); M. J.
+// Wichura 1988, AS 241 (normal quantile); C. Loader 2000 (densities through deviances, so that large parameters lose no
+// precision); the series and continued fractions of DLMF 8.7, 8.9 and 8.17(v).
 
 const HALF_LN_2PI = 0.9189385332046728;
 const SQRT_2_PI = 2.5066282746310002;
@@ -60,7 +60,9 @@ function normalTailQuantile(h: number): number {
   return z;
 }
 
-/** The z with Φ(z) = p, for 0 <= p <= 1; relative error about 1e-15 for p from 1e-307. NaN outside. */
+/**
+ * Returns the z with Φ(z) = p for 0 <= p <= 1, otherwise NaN. The relative error is about 1e-15 for p down to 1e-307.
+ */
 export function normalQuantile(p: number): number {
   if (!(p >= 0 && p <= 1)) return NaN;
   const q = p - 0.5;
@@ -71,13 +73,13 @@ export function normalQuantile(p: number): number {
   return q < 0 ? -normalTailQuantile(-log(p)) : normalTailQuantile(-log(1 - p));
 }
 
-/** ln(1 - Φ(z)), accurate for every z, also where 1 - Φ(z) is too small for a number or too near 1. */
+/** Returns ln(1 - Φ(z)), accurate for every z, even where 1 - Φ(z) underflows or rounds to 1. */
 export function logNormalSurvivalTail(z: number): number {
   if (z >= 1.8) return log(0.5 * erfcScaled(z * Math.SQRT1_2)) - 0.5 * z * z;
   return z < -0.5 ? log1p(-normalCdf(z)) : log(0.5 * erfc(z * Math.SQRT1_2));
 }
 
-/** The z with ln(1 - Φ(z)) = v, for v <= 0 (0 gives -Infinity); NaN above. */
+/** Returns the z with ln(1 - Φ(z)) = v, for v <= 0 (0 gives -Infinity); NaN for v > 0. */
 export function inverseLogNormalSurvivalTail(v: number): number {
   if (v < -2.6) return normalTailQuantile(-v);
   return v > -0.5 ? normalQuantile(-expm1(v)) : -normalQuantile(exp(v));
@@ -95,13 +97,13 @@ function logRatio(d: number, ratio: number): number {
   return d > -0.5 && d < 1 ? log1p(d) : log(ratio);
 }
 
-/** x^a e^-x / Γ(a): x times the density of the gamma law with shape a. */
+/** Returns x^a e^-x / Γ(a), which is x times the density of the gamma distribution with shape a. */
 function gammaWeight(a: number, x: number): number {
   const deviance = a * logRatio((x - a) / a, x / a) - (x - a);
   return (Math.sqrt(a) / SQRT_2_PI) * exp(deviance - stirlingError(a));
 }
 
-/** P and Q = 1 - P, the lesser without cancellation. */
+/** The lower tail P and the upper tail Q = 1 - P. The smaller one is computed without cancellation. */
 interface Tails {
   readonly p: number;
   readonly q: number;
@@ -144,7 +146,7 @@ export function tailFraction(a: number, x: number): number {
   return value;
 }
 
-/** P(a, x), the regularised lower incomplete gamma function; a > 0, x >= 0. */
+/** Returns P(a, x), the regularized lower incomplete gamma function, for a > 0 and x >= 0. */
 export function gammaP(a: number, x: number): number {
   return a > 0 && x >= 0 ? gammaTails(a, x).p : NaN;
 }
@@ -155,8 +157,9 @@ export function gammaQ(a: number, x: number): number {
 }
 
 /**
- * The x > 0 at which a law has lower tail p and upper tail q = 1 - p: Newton's steps on the logarithm of the lesser
- * tail against ln x (log-concave for gamma and beta laws, so they hardly ever overshoot), kept between low and high.
+ * Returns the x > 0 at which a distribution has lower tail p and upper tail q = 1 - p. Uses Newton's method,
+ * safeguarded by a bracket, on the logarithm of the smaller tail against ln x. That is concave for gamma and beta
+ * distributions, so steps rarely overshoot.
  */
 function quantile(p: number, q: number, start: number, high: number, tails: (x: number) => Tails): number {
   const lower = p < q;
@@ -180,7 +183,10 @@ function quantile(p: number, q: number, start: number, high: number, tails: (x: 
   return x;
 }
 
-/** The x with P(a, x) = p: quantile of the gamma law with shape a > 0 and scale 1; 0 <= p <= 1. */
+/**
+ * Returns the p-quantile of the gamma distribution with shape a > 0 and scale 1: the x with P(a, x) = p, for 0 <= p <=
+ * 1.
+ */
 export function gammaQuantile(p: number, a: number): number {
   if (!(p >= 0 && p <= 1 && a > 0)) return NaN;
   if (p === 0 || p === 1) return p === 0 ? 0 : Infinity;
@@ -190,7 +196,7 @@ export function gammaQuantile(p: number, a: number): number {
   return quantile(p, 1 - p, a > 0.5 && root > 0.2 ? wilsonHilferty : small, Infinity, (x) => gammaTails(a, x));
 }
 
-/** The x with probability p below it, for a chi-square law with df > 0 degrees of freedom (need not be whole). */
+/** Returns the p-quantile of the chi-square distribution with df > 0 degrees of freedom, which may be fractional. */
 export function chiSquareQuantile(p: number, df: number): number {
   return 2 * gammaQuantile(p, df / 2);
 }
@@ -235,12 +241,12 @@ function betaTails(x: number, y: number, a: number, b: number): Tails {
   return { p: 1 - q, q, weight: product / y };
 }
 
-/** I_x(a, b), the regularised incomplete beta function; 0 <= x <= 1, a > 0, b > 0. */
+/** Returns I_x(a, b), the regularized incomplete beta function, for 0 <= x <= 1, a > 0 and b > 0. */
 export function betaI(x: number, a: number, b: number): number {
   return x >= 0 && x <= 1 && a > 0 && b > 0 ? betaTails(x, 1 - x, a, b).p : NaN;
 }
 
-/** The x, not much above 1/2, with lower tail p and upper tail q. */
+/** Returns the beta quantile with lower tail p and upper tail q, provided it is not much above 1/2. */
 function betaLesser(p: number, q: number, a: number, b: number): number {
   const lnBeta = lnGamma(a) + lnGamma(b) - lnGamma(a + b);
   const small = exp((log(p) + log(a) + lnBeta) / a);
@@ -249,7 +255,10 @@ function betaLesser(p: number, q: number, a: number, b: number): number {
   return quantile(p, q, start, 1, (x) => betaTails(x, 1 - x, a, b));
 }
 
-/** The x with lower tail p and upper tail q, as the pair (x, 1 - x), the lesser found without cancellation. */
+/**
+ * Returns the beta quantile with lower tail p and upper tail q as the pair (x, 1 - x), computing the smaller without
+ * cancellation.
+ */
 function betaSplit(p: number, q: number, a: number, b: number): { x: number; y: number } {
   const half = betaTails(0.5, 0.5, a, b);
   if (p < q ? p <= half.p : q >= half.q) {
@@ -260,13 +269,13 @@ function betaSplit(p: number, q: number, a: number, b: number): { x: number; y: 
   return { x: 1 - y, y };
 }
 
-/** The x with I_x(a, b) = p: quantile of the beta law; 0 <= p <= 1, a > 0, b > 0. */
+/** Returns the p-quantile of the beta distribution: the x with I_x(a, b) = p, for 0 <= p <= 1, a > 0 and b > 0. */
 export function betaQuantile(p: number, a: number, b: number): number {
   if (!(p >= 0 && p <= 1 && a > 0 && b > 0)) return NaN;
   return p === 0 || p === 1 ? p : betaSplit(p, 1 - p, a, b).x;
 }
 
-/** The t with probability p below it, for Student's law with df > 0 degrees of freedom (need not be whole). */
+/** Returns the p-quantile of Student's t distribution with df > 0 degrees of freedom, which may be fractional. */
 export function studentTQuantile(p: number, df: number): number {
   if (!(p >= 0 && p <= 1 && df > 0)) return NaN;
   if (p === 0.5) return 0;
@@ -284,5 +293,5 @@ export function studentTQuantile(p: number, df: number): number {
   });
 }
 
-/** Every figure of a sample asks for the same one. */
+/** Cached because every metric of a sample needs the same quantile. */
 const studentTs = new BoundedCache<number>();

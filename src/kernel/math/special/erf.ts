@@ -1,7 +1,8 @@
 import { upperHalf } from "../../portable.js";
 import { exp, polynomial } from "../maths.js";
 
-// From +, -, *, / and the functions of maths.ts, so that every engine gives the same bits; methods and coefficients as there.
+// The error function, built only from +, -, *, / and deterministicMath.ts so that every engine returns identical bits.
+// Methods and coefficients follow fdlibm.
 
 const ERF_AT_1 = 8.45062911510467529297e-1;
 const ERF_SMALL_P = [
@@ -56,7 +57,7 @@ function erfcExponent(x: number): number {
     : polynomial(ERFC_FAR_R, s) / polynomial(ERFC_FAR_S, s);
 }
 
-/** erfc(x) for x >= 1.25; exp(-x²) is formed in two exact parts so that the far tail keeps its digits. */
+/** Returns erfc(x) for x >= 1.25. exp(-x²) is split into two exact parts to keep precision in the far tail. */
 function erfcTail(x: number): number {
   if (x >= 28) return 0;
   const z = upperHalf(x);
@@ -81,7 +82,7 @@ export function erfc(x: number): number {
   return erfcTail(x);
 }
 
-/** erfc(x)·exp(x²) for x >= 1.25, which stays in range where erfc itself has vanished. */
+/** Returns erfc(x)·exp(x²) for x >= 1.25, which stays in range where erfc itself underflows. */
 export function erfcScaled(x: number): number {
   return exp(erfcExponent(x) - 0.5625) / x;
 }

@@ -1,6 +1,7 @@
 import { log, polynomial } from "../maths.js";
 
-// From +, -, *, / and the functions of maths.ts, so that every engine gives the same bits; methods and coefficients as there.
+// The log-gamma function, built only from +, -, *, / and deterministicMath.ts so that every engine returns identical
+// bits. Methods and coefficients follow fdlibm.
 
 const GAMMA_TWO = [
   7.72156649015328655494e-2, 3.22467033424113591611e-1, 6.73523010531292681824e-2, 2.05808084325167332806e-2,

@@ -1,18 +1,21 @@
 import { highWord, type int } from "../../portable.js";
 
-/** A power of two, an octave, is cut into so many bins. */
+/** Number of bins into which each octave (factor of two) is divided. */
 export const BINS = 256;
 const OCTAVES = 2048;
-/** What belongs to a bin lies together, so that adding touches one line of the cache: its count, and these. */
+/**
+ * Numbers per bin: its count, then the fields at the offsets below. They are adjacent so that an update touches one
+ * cache line.
+ */
 export const WIDTH = 4;
 export const LEAST = 1;
 export const GREATEST = 2;
-/** How many are as short as the least. */
+/** Offset of the number of durations that equal the bin's minimum. */
 export const AT_LEAST = 3;
-/** Numbers of a packed bin: its key, and the others. */
+/** Numbers per packed bin: its key, then its fields. */
 export const PACKED = 1 + WIDTH;
 
-/** The same but for the rounding of the moments between which they lie. */
+/** Returns whether two durations are equal, up to the rounding of the timestamps they were computed from. */
 export function isSame(a: number, b: number): boolean {
   return Math.fround(a) === Math.fround(b);
 }
@@ -28,14 +31,19 @@ function refuse(seconds: number): void {
   throw new RangeError(`a duration is zero or more, not ${seconds}`);
 }
 
-/** Durations in seconds, counted by their key: the exponent and the first 8 bits of the mantissa. */
+/**
+ * Log-linear histogram bins for durations in seconds. A bin's key is the exponent and the first 8 bits of the mantissa.
+ */
 export class Bins {
-  /** By exponent, once there is one. */
+  /** The bins of each octave, indexed by exponent and allocated on first use. */
   protected readonly octaves: (Float64Array | null)[] = [];
-  /** The exponents of those that there are, rising. */
+  /** The exponents of the allocated octaves, ascending. */
   readonly opened: int[] = [];
 
-  /** Adds a duration, as often as told. @throws RangeError when it is negative or not a number. */
+  /**
+   * Adds a duration `times` times.
+   * @throws RangeError if it is negative or NaN.
+   */
   add(seconds: number, times: number = 1): void {
     if (!(seconds >= 0)) refuse(seconds);
     this.addBin(highWord(seconds + 0) >>> 12, times, seconds + 0, seconds + 0, times);
@@ -51,7 +59,10 @@ export class Bins {
     if (Math.fround(min) <= Math.fround(octave[bin + LEAST])) addToLeast(octave, bin, min, atLeast);
   }
 
-  /** Writes the occupied bins of an octave into a list, from `at` on. @returns where they end. */
+  /**
+   * Writes the occupied bins of an octave to `into`, starting at `at`.
+   * @returns the index after the last number written.
+   */
   pack(exponent: int, into: Float64Array, at: int): int {
     const octave = this.octaveOf(exponent);
     let end = at;
@@ -63,7 +74,7 @@ export class Bins {
     return end;
   }
 
-  /** Forgets what is in an octave. */
+  /** Resets the bins of an octave. */
   empty(exponent: int): void {
     this.octaveOf(exponent).fill(0);
   }

@@ -2,13 +2,13 @@ import type { Interval } from "../interval.js";
 import { AT_LEAST, BINS, Bins, GREATEST, LEAST, PACKED, WIDTH } from "./bins.js";
 import { quantileRank, quantileRanks } from "./quantileRanks.js";
 
-/** One bin. */
+/** One occupied bin of a `DurationHistogram`. */
 export interface DurationBin {
   readonly key: number;
   readonly count: number;
   readonly min: number;
   readonly max: number;
-  /** How many are as short as the least: many, where something takes exactly so long. */
+  /** Number of durations equal to the bin's minimum. It is large where a duration is constant. */
   readonly atLeast: number;
 }
 
@@ -21,10 +21,11 @@ const binAt = (packed: Float64Array, at: number): DurationBin => ({
 });
 
 /**
- * A collection of durations in seconds (≥ 0) from which quantiles are read. A bin is the exponent and the first 8 bits of
- * the mantissa of the number, so it is 0.4 % wide at every scale; each keeps its count, least and greatest, and how many are as short as
- * the least, so that a constant comes out exactly, also where some last a little longer. What it says depends only on which durations were added, never on their order or on how parts were
- * merged. For that reason it knows no mean: a sum of floats depends on its order.
+ * A log-linear histogram of durations in seconds (≥ 0), for estimating quantiles. A bin is identified by the exponent
+ * and the first 8 bits of the mantissa, so it is 0.4% wide at every scale. Each bin keeps its count, minimum, maximum
+ * and the count at the minimum, so that a constant is reported exactly even if some durations are slightly longer.
+ * Results never depend on the order of additions or merges. For that reason there is no mean: a floating-point sum
+ * depends on its order.
  */
 export class Durations extends Bins {
   private total = 0;
@@ -34,29 +35,29 @@ export class Durations extends Bins {
     this.total += count;
   }
 
-  /** How many were added. */
+  /** Number of durations added. */
   get count(): number {
     return this.total;
   }
 
-  /** The shortest in seconds; +Infinity when empty. */
+  /** The shortest duration in seconds; +Infinity if empty. */
   get min(): number {
     return this.total > 0 ? this.atRank(1) : Number.POSITIVE_INFINITY;
   }
 
-  /** The longest in seconds; 0 when empty. */
+  /** The longest duration in seconds; 0 if empty. */
   get max(): number {
     return this.total > 0 ? this.atRank(this.total) : 0;
   }
 
-  /** The q-quantile in seconds, within 0.4 % of the ⌈nq⌉-th shortest; null when empty. q in (0, 1). */
+  /** Returns the q-quantile in seconds for q in (0, 1), within 0.4% of the ⌈nq⌉-th shortest duration; null if empty. */
   quantile(q: number): number | null {
     return this.total > 0 ? this.atRank(quantileRank(this.total, q)) : null;
   }
 
   /**
-   * The q-quantile with the order statistics that bound it at the given level. Too few to bound it from below: low 0;
-   * from above: high +Infinity ("more than max"). Assumes that the durations are independent of one another.
+   * Returns the q-quantile with a confidence interval from order statistics, assuming independent durations. With too
+   * few values for a bound, `low` is 0 or `high` is +Infinity ("more than max").
    * @throws RangeError unless q and level are in (0, 1).
    */
   quantileInterval(q: number, level: number): Interval {
@@ -78,7 +79,7 @@ export class Durations extends Bins {
     return found;
   }
 
-  /** The same as bare numbers, to be sent to another thread or kept. */
+  /** Returns the occupied bins as a flat array, for caching or for sending to another thread. */
   packed(): Float64Array {
     const packed = new Float64Array(PACKED * BINS * this.opened.length);
     let end = 0;
@@ -86,7 +87,7 @@ export class Durations extends Bins {
     return packed.slice(0, end);
   }
 
-  /** Adds everything that another has packed. */
+  /** Merges in the output of another histogram's `serialize`. */
   addPacked(packed: Float64Array): void {
     for (let at = 0; at < packed.length; at += PACKED)
       this.addBin(
@@ -98,7 +99,10 @@ export class Durations extends Bins {
       );
   }
 
-  /** The rank-th shortest; those longer than the least of their bin are spread evenly between it and the greatest. */
+  /**
+   * Returns the rank-th shortest duration. Values above a bin's minimum are taken to be evenly spread up to its
+   * maximum.
+   */
   private atRank(rank: number): number {
     let left = rank;
     for (const exponent of this.opened) {

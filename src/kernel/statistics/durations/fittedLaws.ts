@@ -4,37 +4,46 @@ import { logNormalSurvivalTail } from "../../math/special/distributions.js";
 import { lnGamma } from "../../math/special/lnGamma.js";
 import { compensatedSum as sum } from "../sum.js";
 
-/** A law that is the likeliest of its kind to have given some durations. */
+/** The maximum-likelihood fit of one family of distributions to a set of durations. */
 export interface FittedLaw {
   readonly kind: "exponential" | "weibull" | "lognormal";
   readonly mean: number;
-  /** Weibull's shape, the sigma of a lognormal law; 1 of the exponential. */
+  /** The Weibull shape or the lognormal sigma; 1 for an exponential distribution. */
   readonly shape: number;
   readonly logLikelihood: number;
-  /** Kolmogorov's: the most by which the law and the durations differ in the share that is over by some time. */
+  /**
+   * The Kolmogorov–Smirnov distance: the largest difference between the fitted and the empirical distribution function.
+   */
   readonly distance: number;
-  /** False where the right kind would be so far off in fewer than one case of twenty; null of too few durations. */
+  /** False if the goodness-of-fit test rejects this family at the 5% level; null if there are too few durations. */
   readonly fits: boolean | null;
 }
 
-/** Of fewer durations only the mean is told. */
+/** With fewer durations than this, only the mean is reported. */
 export const ENOUGH = 8;
-/** The distance times √n that 5 % of samples exceed where the law is fitted to them; its test finds that share by simulation. */
+/**
+ * The 5% critical values of distance·√n when the parameters are fitted to the sample. A unit test checks that rate by
+ * simulation.
+ */
 const CRITICAL = { exponential: 1.08, weibull: 0.87, lognormal: 0.89 };
-/** The log-likelihood that a second parameter must gain: half of χ² with one degree of freedom at 95 %. */
+/**
+ * The log-likelihood that a second parameter must gain (likelihood-ratio test): half the 95% quantile of χ² with one
+ * degree of freedom.
+ */
 const GAIN = 1.92;
 const LN_ROOT_TWO_PI = 0.9189385332046728;
 
-/** A law as functions of the logarithm of a duration. */
+/** A distribution expressed as functions of the logarithm of a duration. */
 interface Curve extends Pick<FittedLaw, "kind" | "mean" | "shape"> {
   logDensity(y: number): number;
   logSurvival(y: number): number;
 }
 
 /**
- * Laws by maximum likelihood, the best first; none without a duration that has ended.
- * @param unfinished durations that were not over when they were last seen.
- * @param step to which they are rounded, above 0: one of 0 counts as a quarter of it, and no law is blamed for the steps.
+ * Fits distributions by maximum likelihood and returns them best first; none if no duration is complete.
+ * @param censored durations that had not ended when last observed (right-censored).
+ * @param step the positive resolution to which durations are rounded. A duration of 0 counts as a quarter of it, and
+ * rounding does not count against a fit.
  */
 export function fittedLaws(ended: readonly number[], unfinished: readonly number[], step: number): FittedLaw[] {
   if (ended.length === 0) return [];
@@ -70,7 +79,10 @@ function weibullOf(shape: number, over: readonly number[], going: readonly numbe
   };
 }
 
-/** Where the likelihood stops rising, by halving; no power of a duration in seconds overflows up to the largest shape. */
+/**
+ * Finds the maximum-likelihood Weibull shape by bisection. Up to the largest shape tried, no power of a duration in
+ * seconds overflows.
+ */
 function shapeOf(over: readonly number[], going: readonly number[]): number {
   const all = [...over, ...going];
   const centre = sum(over) / over.length;
@@ -81,7 +93,10 @@ function shapeOf(over: readonly number[], going: readonly number[]): number {
   return bisect([0.05, 25], (shape) => !isRising(shape), { isNarrow: (a, b) => b - a <= 1e-6 }).low;
 }
 
-/** What is unfinished counts with what the law so far expects of it, until that settles (expectation-maximisation). */
+/**
+ * Fits a lognormal distribution by expectation-maximization: each censored value is replaced by its conditional moments
+ * under the current fit.
+ */
 function lognormalOf(over: readonly number[], going: readonly number[]): Curve {
   const count = over.length + going.length;
   const [total, squares] = [sum(over), sum(over.map((y) => y * y))];
@@ -106,7 +121,10 @@ function lognormalOf(over: readonly number[], going: readonly number[]): Curve {
   };
 }
 
-/** From Kaplan and Meier's curve, which is the plain share where nothing is unfinished. */
+/**
+ * Returns the Kolmogorov–Smirnov distance from the Kaplan–Meier estimate, which without censoring is the empirical
+ * distribution function.
+ */
 function distanceOf(
   overBy: (x: number) => number,
   ended: readonly number[],

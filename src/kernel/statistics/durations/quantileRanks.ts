@@ -2,7 +2,7 @@ import { findFirstInteger } from "../../math/bisection.js";
 import { betaI } from "../../math/special/distributions.js";
 import { requireLevel } from "../interval.js";
 
-/** Ranks among n sorted values, 1 the least. 0 and n + 1 mean that the sample has no such value. */
+/** Ranks among n sorted values, starting at 1. Ranks 0 and n + 1 mean that the sample has no such value. */
 export interface QuantileRanks {
   readonly rank: number;
   readonly low: number;
@@ -10,11 +10,11 @@ export interface QuantileRanks {
 }
 
 /**
- * Which of n independent sorted values estimate the q-quantile and bound it: rank ⌈nq⌉, and the order statistics at
- * the α/2 and 1 − α/2 quantiles of the binomial (n, q), the upper one plus one. Free of any assumption on the law; covers
- * at least `level` for continuous values. high = n + 1: the quantile may exceed every value seen.
- * Source: H. A. David & H. N. Nagaraja, Order Statistics, 2003, sec. 7.1.
- * @throws RangeError unless n ≥ 1 is whole and q and level are in (0, 1).
+ * Returns the ranks that estimate and bound the q-quantile of n independent values: ⌈nq⌉, and the α/2 and 1 − α/2
+ * quantiles of Binomial(n, q), the upper one plus one. The interval is distribution-free, with coverage of at least
+ * `level` for continuous values. high = n + 1 means that the quantile may exceed every observed value. Source: H. A.
+ * David & H. N. Nagaraja, Order Statistics, 2003, sec. 7.1.
+ * @throws RangeError unless n is an integer ≥ 1 and q and level are in (0, 1).
  */
 export function quantileRanks(n: number, q: number, level: number): QuantileRanks {
   requireLevel(level);
@@ -28,12 +28,12 @@ export function quantileRanks(n: number, q: number, level: number): QuantileRank
   };
 }
 
-/** ⌈nq⌉, at least 1; the slack keeps 100 · 0.07 at 7. */
+/** Returns ⌈nq⌉, at least 1. The tolerance keeps 100 · 0.07 from rounding up to 8. */
 export function quantileRank(n: number, q: number): number {
   return Math.min(n, Math.max(1, Math.ceil(n * q * (1 - 1e-14))));
 }
 
-/** The least k with P(Binomial(n, p) ≤ k) ≥ probability. */
+/** Returns the smallest k with P(Binomial(n, p) ≤ k) ≥ probability. */
 function binomialQuantile(probability: number, n: number, p: number): number {
   return findFirstInteger(-1, n, (k) => betaI(1 - p, n - k, k + 1) >= probability);
 }

@@ -3,39 +3,47 @@ import type { Interval } from "../interval.js";
 import { ratioInterval } from "../means/ratio.js";
 import { isSame } from "./bins.js";
 
-/** Replications are dealt out to so many groups, whose spread tells how sure a quantile is. */
+/**
+ * Replications are assigned round-robin to this many groups, whose variation gives a quantile's confidence interval.
+ */
 const GROUPS = 32;
 const OCTAVES = 2048;
 
-/** The occupied bins, that of the shortest durations first, and the weight in each. */
+/** The occupied bins in ascending order of duration, and the weight in each. */
 interface Sorted {
   readonly bins: readonly number[];
   readonly sizes: Float64Array;
 }
 
 /**
- * Durations in seconds with weights, from which quantiles of the weighted distribution are read: the share of the weight that
- * lies below. Weights need not add up to one. Intervals take durations of one replication to depend on one another.
+ * A histogram of weighted durations in seconds, for quantiles of the weighted distribution. Weights need not sum to 1.
+ * Confidence intervals allow for dependence between durations of the same replication.
  *
- * Durations that agree in exponent and the first 8 bits of the mantissa share a bin, 0.4 % wide.
+ * Durations with the same exponent and first 8 bits of the mantissa share a bin, which is 0.4% wide.
  */
 export class WeightedDurations {
   max = 0;
-  /** By exponent, and within that by the first bits of the mantissa, the number of the bin; 0 = there is none yet. */
+  /** Bin indices by exponent and then by the leading bits of the mantissa; 0 means not allocated. */
   private readonly octaves = new Array<Int32Array>(OCTAVES);
-  /** Of each bin its least and greatest duration and, by group, the weight: a replication writes to one group, close together. */
+  /**
+   * The shortest duration in each bin. The bins' weights are stored per group, so that one replication's writes are
+   * close together.
+   */
   private least: Float64Array = new Float64Array(64).fill(Number.POSITIVE_INFINITY);
   private greatest: Float64Array = new Float64Array(64);
-  /** And the weight of all that are as short as the least, but for one: much, where something takes exactly so long. */
+  /**
+   * The weight of the durations equal to each bin's minimum, except the first. It is large where a duration is
+   * constant.
+   */
   private atLeast: Float64Array = new Float64Array(64);
   private readonly groups: Float64Array[] = Array.from({ length: GROUPS }, () => new Float64Array(64));
   private occupied = 1;
   private sum = 0;
   private squares = 0;
-  /** Kept until more is added. */
+  /** Cached until the next addition. */
   private sorted: Sorted | null = null;
 
-  /** @throws RangeError when the duration or the weight is negative or not a number. */
+  /** @throws RangeError if the duration or the weight is negative or NaN. */
   add(seconds: number, weight: number, replication: number): void {
     if (!(seconds >= 0)) throw new RangeError(`a duration is zero or more, not ${seconds}`);
     if (!(weight >= 0)) throw new RangeError(`a weight is zero or more, not ${weight}`);
@@ -51,20 +59,21 @@ export class WeightedDurations {
     if (seconds > this.max) this.max = seconds;
   }
 
-  /** How many of equal weight would say as much, rounded. */
+  /** The effective sample size, rounded. */
   get count(): number {
     return Math.round(this.effective);
   }
 
-  /** (Σw)²/Σw²: how many of equal weight would say as much. Source: L. Kish, Survey Sampling, 1965. */
+  /** The effective sample size (Σw)²/Σw². Source: L. Kish, Survey Sampling, 1965. */
   private get effective(): number {
     return this.squares > 0 ? (this.sum / this.squares) * this.sum : 0;
   }
 
   /**
-   * The q-quantile, within 0.4 %. Its ends are the quantiles at the ends of the interval that the groups give for the share
-   * of the weight below it (R. S. Woodruff, Journal of the American Statistical Association 47, 1952). Too few to bound it
-   * from below: low 0; from above: high +Infinity. q in (0, 1).
+   * Returns the q-quantile for q in (0, 1), within 0.4%, with Woodruff's interval: the groups give a confidence
+   * interval for the fraction of weight below the quantile, whose bounds are mapped back to durations (R. S. Woodruff,
+   * Journal of the American Statistical Association 47, 1952). With too few values for a bound, `low` is 0 or `high` is
+   * +Infinity.
    */
   quantileInterval(q: number, level: number): Interval {
     if (!(this.sum > 0)) return { mean: null, low: 0, high: Number.POSITIVE_INFINITY, level };
@@ -88,7 +97,7 @@ export class WeightedDurations {
       const min = this.least[bins[place]!]!;
       const max = this.greatest[bins[place]!]!;
       const same = this.atLeast[bins[place]!]! / sizes[place]!;
-      // Those longer than the least of a bin are spread evenly between it and the greatest.
+      // Values above a bin's minimum are taken to be evenly spread up to its maximum.
       return within > same ? min + ((max - min) * (within - same)) / (1 - same) : min;
     };
     return {
@@ -154,7 +163,7 @@ export class WeightedDurations {
   }
 }
 
-/** Of bins with these weights the one in which so much is reached, and the share of it that takes. */
+/** Returns the bin in which the cumulative weight reaches `target`, and the fraction of that bin needed. */
 function locate(sizes: Float64Array, wanted: number): { place: number; within: number } {
   let left = wanted;
   for (let place = 0; place < sizes.length; place++) {

@@ -3,10 +3,10 @@ import { type Interval, requireLevel } from "../interval.js";
 import { compensatedSum, squaresAbout } from "../sum.js";
 
 /**
- * The mean of independent replications: x̄ ± t(n−1)·s/√n. Two-sided. No value: mean null; one value: no ends, as its
- * spread is unknown. The ends meet only when all values are the same.
- * Source: A. M. Law, Simulation Modeling and Analysis, ch. 4. For few or skewed events see positiveTotalInterval.
- * @throws RangeError when level is not in (0, 1).
+ * Returns the two-sided Student's t interval for the mean of independent replications, x̄ ± t(n−1)·s/√n. With no values
+ * the mean is null; with one the bounds are infinite. The bounds coincide only if all values are equal. For few or
+ * skewed events use `compoundPoissonInterval`. Source: A. M. Law, Simulation Modeling and Analysis, ch. 4.
+ * @throws RangeError if level is not in (0, 1).
  */
 export function meanInterval(values: ArrayLike<number>, level: number): Interval {
   requireLevel(level);
@@ -20,8 +20,8 @@ export function meanInterval(values: ArrayLike<number>, level: number): Interval
 }
 
 /**
- * The mean of the differences aᵢ − bᵢ of replications that met the same storms.
- * @throws RangeError when the two differ in length or level is not in (0, 1).
+ * Returns the paired t interval for the mean difference aᵢ − bᵢ of replications that used common random numbers.
+ * @throws RangeError if the lengths differ or level is not in (0, 1).
  */
 export function pairedDifference(a: ArrayLike<number>, b: ArrayLike<number>, level: number): Interval {
   if (a.length !== b.length)
@@ -32,12 +32,12 @@ export function pairedDifference(a: ArrayLike<number>, b: ArrayLike<number>, lev
   );
 }
 
-/** s/√n about the given mean, for two values or more. */
+/** Returns s/√n about the given mean. Requires at least two values. */
 function standardError(values: ArrayLike<number>, mean: number): number {
   return Math.sqrt(squaresAbout(mean, values) / (values.length - 1) / values.length);
 }
 
-/** Stands in for an interval narrower than the floats around it. */
+/** Returns the range of the values, used when the interval is narrower than floating-point resolution. */
 function range(values: ArrayLike<number>): { low: number; high: number } {
   let low = values[0];
   let high = values[0];

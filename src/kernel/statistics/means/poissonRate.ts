@@ -3,11 +3,11 @@ import { chiSquareQuantile } from "../../math/special/distributions.js";
 import { type Interval, requireLevel } from "../interval.js";
 
 /**
- * The rate of a Poisson process of which `count` events were seen in `exposure` (any unit of time; the rate is per that
- * unit): Garwood's exact two-sided interval χ²(2N, α/2)/2T … χ²(2N + 2, 1 − α/2)/2T.
- * No event: mean null and the one-sided bound −ln(1 − level)/T, 3.0/T at 95 %.
- * Sources: F. Garwood, Biometrika 28, 1936; Hanley & Lippman-Hand, JAMA 249, 1983.
- * @throws RangeError when count is not a whole number ≥ 0, exposure not above zero or level not in (0, 1).
+ * Returns Garwood's exact two-sided interval χ²(2N, α/2)/2T … χ²(2N + 2, 1 − α/2)/2T for the rate of a Poisson process
+ * with `count` events in `exposure` (any unit of time; the rate is per that unit). With no events, the mean is null and
+ * the bound is the one-sided −ln(1 − level)/T, or 3.0/T at 95%. Sources: F. Garwood, Biometrika 28, 1936; Hanley &
+ * Lippman-Hand, JAMA 249, 1983.
+ * @throws RangeError if count is not an integer ≥ 0, exposure is not positive, or level is not in (0, 1).
  */
 export function poissonRateInterval(count: number, exposure: number, level: number): Interval {
   requireLevel(level);
@@ -23,7 +23,10 @@ export function poissonRateInterval(count: number, exposure: number, level: numb
   };
 }
 
-/** The largest rate at which seeing nothing in `exposure` still has probability 1 − level. */
+/**
+ * Returns the upper confidence bound on a rate when no event was observed in `exposure`: the rate at which that has
+ * probability 1 − level (the rule of three at 95%).
+ */
 export function noneSeenRate(exposure: number, level: number): number {
   return -log1p(-level) / exposure;
 }

@@ -6,49 +6,52 @@ import { compensatedSum } from "../sum.js";
 import { meanInterval } from "./mean.js";
 import { noneSeenRate, poissonRateInterval } from "./poissonRate.js";
 
-/** How many times as large as is assumed, or was seen, events may be on average. */
+/** The largest factor by which the true mean event size may exceed the observed or assumed one. */
 const LARGER = 10;
-/** From here on the sum of the outages is normal enough for Student's t over replications. */
+/** From this many effective events, total downtime is close enough to normal for Student's t over replications. */
 const MANY_EVENTS = 300;
 const MANY_REPLICATIONS = 30;
-/** Or, of fewer replications, that of each. */
+/** With at least this many replications Student's t also applies, if each has enough events to be close to normal. */
 const LEAST_REPLICATIONS = 5;
 const MANY_IN_EACH = 30;
 
 /**
- * A non-negative rate that few, unequal events make up: downtime per unit of time, unavailability, cost.
- * The mean is Σ totals/(replications · exposure).
+ * Returns a confidence interval for a non-negative rate made up of few events of unequal size, such as downtime per
+ * unit of time, unavailability or cost. The mean is Σ totals/(replications · exposure).
  *
- * With at least 300 effective events and 30 replications, or 5 replications of 30 effective events each and 300 in all: Student's t
- * over replications, which needs no assumption on how events come. Below, t undercovers (88 % at ten events), and the interval is
- * built from the events, which are taken to come as a Poisson process with independent sizes: ln rate = ln(events per time) +
- * ln(mean size), with Garwood's limits for the first term and ± t·cv/√N for the second, put together by squares separately below and
- * above (Zou & Donner's MOVER, Statistics in Medicine 27, 2008). Two things make it hold with few events:
- * - the degrees of freedom of t are the effective events (Σd)²/Σd², at least 2, as that is how many sizes were seen;
- * - cv is at least min(1, 3/N): by the rule of three, a kind of event that makes up 3/N of them may not have been seen.
+ * With at least 300 effective events and either 30 replications, or 5 replications of 30 effective events each, it is
+ * Student's t over replications, which assumes nothing about how events arrive. Below that, t undercovers (88% at ten
+ * events), so events are modeled as a compound Poisson process: ln rate = ln(events per time) + ln(mean size), with
+ * Garwood's limits for the first term and ± t·cv/√N for the second, combined in quadrature on each side (Zou & Donner's
+ * MOVER, Statistics in Medicine 27, 2008). Two adjustments maintain coverage with few events:
+ * - t has (Σd)²/Σd² degrees of freedom, the effective number of sizes observed, and at least 2;
+ * - cv is at least min(1, 3/N): by the rule of three, a kind of event that makes up 3/N of all events may have been
+ * missed.
  *
- * Coverage of 95 %, in per cent, 10 000 runs each at 5, 30 and 300 expected events: equal sizes 97.9 95.3 95.3; uniform 97.5 96.0
- * 95.0; exponential 97.2 95.5 94.8; lognormal with s = 1 97.6 94.0 94.6; half of them four times longer 97.8 96.1 95.3; one in ten
- * 20 times longer 98.3 93.2 95.1. No method knows of long outages it has not seen: a third ten times longer gets 88.1 at 5;
- * lognormal with s = 1.5 gets 91, 89, 92. Rejected: the delta method on the log scale (88.6 at 5 exponential events, 47 with one in
- * ten longer), Fay & Feuer's gamma interval (88.9 and 43; its mid-p variant 85 and 43), the delta method with t(N) (96.5 at 30 equal
- * sizes, 93.6 with lognormal ones).
+ * Measured coverage of the 95% interval in percent, from 10,000 runs each at 5, 30 and 300 expected events: equal sizes
+ * 97.9 95.3 95.3; uniform 97.5 96.0 95.0; exponential 97.2 95.5 94.8; lognormal with s = 1 97.6 94.0 94.6; half of them
+ * four times longer 97.8 96.1 95.3; one in ten 20 times longer 98.3 93.2 95.1. No method can account for long outages
+ * it has not observed: with a third ten times longer, coverage is 88.1 at 5 events; lognormal with s = 1.5 gives 91,
+ * 89, 92. Rejected alternatives: the delta method on the log scale (88.6 at 5 exponential events, 47 with one in ten
+ * longer), Fay & Feuer's gamma interval (88.9 and 43; its mid-p variant 85 and 43), and the delta method with t(N)
+ * (96.5 at 30 equal sizes, 93.6 with lognormal ones).
  *
- * Where there can be no more than `most`, as of time, the ends are found as multiples not of the rate but of its odds,
- * rate : (most − rate): the next outage cannot begin before the last one is over, which makes the total vary less, by just that factor
- * where both up and down times are exponential. Of a rate that is small next to the most it is the same interval.
+ * If the rate cannot exceed `max`, as for a fraction of time, the bounds are multiples of its odds rate/(max − rate)
+ * instead. An outage cannot begin before the last one ends, which reduces the variation of the total, by exactly that
+ * factor if up and down times are exponential. For a rate far below `max` the interval is unchanged.
  *
- * At a high level two or three events would leave room for any size at all. So the high end is at most what Garwood's upper limit
- * for their number makes up at ten times the size seen, or ten times `unseenSize` where that is more.
+ * At a high confidence level, two or three events would allow any size at all. The upper bound is therefore capped at
+ * Garwood's upper limit for the count times ten times the observed size, or ten times `unseenSize` if that is larger.
  *
- * No event: mean null, low 0, high −ln(1 − level)/time (3.0/time at 95 %, one-sided) times `unseenSize`.
+ * With no events, the mean is null, low is 0, and high is −ln(1 − level)/time (one-sided; 3.0/time at 95%) times
+ * `unseenSize`.
  *
- * @param totals per replication, ≥ 0.
- * @param exposure of each replication, in the unit of time the rate shall be per.
- * @param events all events of all replications.
- * @param unseenSize the size an event would have had, where none was seen: a named, model-based figure.
- * @param most the greatest rate that there can be: 1 of a share of time.
- * @throws RangeError when there are no replications, exposure is not above zero or level not in (0, 1).
+ * @param totals the total of each replication, ≥ 0.
+ * @param exposure the length of each replication, in the rate's unit of time.
+ * @param events statistics of the events of all replications.
+ * @param unseenSize the event size to assume if none was observed, derived from the model.
+ * @param max the largest possible rate; 1 for a fraction of time.
+ * @throws RangeError if there are no replications, exposure is not positive, or level is not in (0, 1).
  */
 export function positiveTotalInterval(
   totals: ArrayLike<number>,
@@ -73,11 +76,12 @@ export function positiveTotalInterval(
 }
 
 /**
- * The same of downtime, of which a part may be missing: a kind of outage too rare to have been met, such as two repairs at once, may make
- * up more of it than all that were seen. The upper end has room for as many as none seen leaves plausible, −ln(1 − level)/time, each as
- * long as `longest`, put together with the rest by squares. Where outages of that length are seen it is next to nothing.
- * @param longest how long an outage may last on average, whatever began it.
- * @throws RangeError as positiveTotalInterval does.
+ * Returns `compoundPoissonInterval` for downtime, widened for outages too rare to have been observed: two overlapping
+ * repairs, say, may contribute more than everything seen. The upper bound allows for the zero-event rate bound −ln(1 −
+ * level)/time of outages lasting `longest`, combined with the rest in quadrature. The widening is negligible if outages
+ * of that length are observed.
+ * @param longest the largest mean outage duration over all causes.
+ * @throws RangeError as `compoundPoissonInterval` does.
  */
 export function downtimeInterval(
   totals: ArrayLike<number>,
@@ -106,7 +110,7 @@ function perUnit({ mean, low, high, level }: Interval, exposure: number, most: n
   return { mean: per(mean ?? 0), low: per(low), high: per(high), level };
 }
 
-/** The ends of the interval as multiples of the mean. */
+/** Returns the interval's bounds as multiples of the mean. */
 function factors(events: Events, level: number): { below: number; above: number } {
   const n = events.count;
   const counted = poissonRateInterval(n, n, level);

@@ -3,10 +3,10 @@ import { type Interval, requireLevel } from "../interval.js";
 import { compensatedSum } from "../sum.js";
 
 /**
- * Mean per event when events come in bunches: Σ sums / Σ counts over replications, with the standard error of a ratio
- * √(Σ (sᵣ − m·cᵣ)²)/Σ c and Student's t over the replications that had an event. So events of one replication may
- * depend on one another. Fewer than two such replications: no upper end.
- * Source: W. G. Cochran, Sampling Techniques, 1977, sec. 6.4.
+ * Returns the ratio estimator Σ sums / Σ counts over replications, a mean per event that allows dependence between the
+ * events of one replication. The standard error is √(Σ (sᵣ − m·cᵣ)²)/Σ c, with Student's t over the replications that
+ * had an event. With fewer than two of those there is no upper bound. Source: W. G. Cochran, Sampling Techniques, 1977,
+ * sec. 6.4.
  */
 export function ratioInterval(sums: ArrayLike<number>, counts: ArrayLike<number>, level: number): Interval {
   requireLevel(level);

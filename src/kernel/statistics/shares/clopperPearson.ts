@@ -2,10 +2,10 @@ import { betaQuantile } from "../../math/special/distributions.js";
 import { type Interval, requireLevel } from "../interval.js";
 
 /**
- * A share from `successes` among `n` trials: Clopper & Pearson's interval, which never covers less than its level, for
- * where a pass or a fail is claimed. When all or none succeeded the mean is null: a sample never shows 0 % or 100 %.
- * Source: C. J. Clopper & E. S. Pearson, Biometrika 26, 1934.
- * @throws RangeError unless 0 ≤ successes ≤ n are whole numbers and level is in (0, 1).
+ * Returns the Clopper–Pearson interval for a proportion of `successes` in `n` trials. Its coverage is never below the
+ * level, so it suits pass/fail verdicts. If all or none succeeded the mean is null, because a sample never proves 0% or
+ * 100%. Source: C. J. Clopper & E. S. Pearson, Biometrika 26, 1934.
+ * @throws RangeError unless 0 ≤ successes ≤ n are integers and level is in (0, 1).
  */
 export function clopperPearson(successes: number, n: number, level: number): Interval {
   requireLevel(level);

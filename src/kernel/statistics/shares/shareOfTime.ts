@@ -3,9 +3,10 @@ import type { Interval } from "../interval.js";
 import { positiveTotalInterval } from "../means/positiveTotal.js";
 
 /**
- * The share of time in which something is so, from the seconds of it in each replication of the given length: from 0 to 1.
- * @param unseen how long it would have lasted, where it was never seen; all of a replication unless told.
- * @throws RangeError as positiveTotalInterval does.
+ * Estimates the fraction of time (0 to 1) for which a condition holds, from its seconds in each replication of length
+ * `horizon`.
+ * @param unseen the duration to assume if the condition was never observed; defaults to a whole replication.
+ * @throws RangeError as `compoundPoissonInterval` does.
  */
 export function shareOfTime(seconds: Float64Array, horizon: number, level: number, unseen = horizon): Interval {
   return positiveTotalInterval(seconds, horizon, bunched(seconds, horizon), level, unseen, 1);
