@@ -8,15 +8,15 @@ import { notated, valuesOf } from "./scenarioOf.js";
 
 const ABOVE = "platform.settings.";
 
-/** The settings of a service's platform, as a scenario has them. */
+/** Returns a service's platform settings as a nested object, in scenario notation. */
 export const settingsIn = (service: Service): object =>
   valuesOf(service)
     .filter(([path]) => path.startsWith(ABOVE))
     .reduce((all, [path, value]) => withValue(all, path.slice(ABOVE.length).split("."), notated(value)), {});
 
 /**
- * A service with a finding for each setting that its daemon rewrites or refuses. In place of one that is refused it has the nearest that
- * would be taken, so that all else can be told.
+ * Returns the service with a finding for each setting that its daemon rewrites or rejects. A rejected setting is
+ * replaced by the nearest accepted value, so that the rest can still be analyzed.
  */
 export function inForce<S extends Service>(service: S, catalogue: Catalogue): S {
   const platform = service.fields["platform.name"]?.value as Platform | undefined;

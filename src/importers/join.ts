@@ -2,14 +2,14 @@ import { isLocal, placeText } from "../input/source/source.js";
 import type { Finding, Service } from "./description/service.js";
 import { notated, valuesOf } from "./scenarioOf.js";
 
-/** A service, and the format of the files that told of it. */
+/** An imported service, with the name of the format of its files. */
 export interface Told extends Service {
   readonly format: string;
 }
 
 /**
- * One system of what several files say: the files of a cluster's nodes are one service, and what a file only points to is replaced by
- * what the files of that service say. Every name stands once then.
+ * Merges the services of several files into one system. The files of a cluster's nodes become one service, and a stub
+ * is replaced by the service that it refers to. Names in the result are unique.
  */
 export function joined(told: readonly Told[]): Told[] {
   let services = namedApart(gathered(told));
@@ -30,7 +30,7 @@ const hostsOf = ({ hosts = [] }: Service): string[] => hosts.filter((host) => !i
 const shareHosts = (one: Service, other: Service): boolean =>
   hostsOf(one).some((host) => hostsOf(other).includes(host));
 
-/** Those of one format and name are the same cluster, unless both name their machines and have none in common. */
+/** Merges services with the same format and name, unless both list their hosts and have none in common. */
 function gathered(told: readonly Told[]): Told[] {
   const services: Told[] = [];
   for (const one of told) {
@@ -55,7 +55,7 @@ function together(first: Told, other: Told): Told {
   };
 }
 
-/** What one knows and the other only assumes. */
+/** Returns the fields that the first service knows and the second only assumes. */
 const betterIn = (one: Service, { fields }: Service): Service["fields"] =>
   Object.fromEntries(valuesOf(one).filter(([path, { isAssumed }]) => fields[path]?.isAssumed && !isAssumed));
 
@@ -78,7 +78,7 @@ function disagreements(first: Service, other: Service, paths = Object.keys(other
   return [...new Map(found.map((one) => [one.text, one])).values()];
 }
 
-/** A name that is taken gets a number, also where services of the same file depend on it. */
+/** Numbers duplicate names, and updates the dependencies on them from services of the same file. */
 function namedApart(services: readonly Told[]): Told[] {
   const names = new Map<Told, string>();
   const taken = new Set<string>();
@@ -108,7 +108,7 @@ const dependingOn = (service: Told, renamed: (name: string) => string): Told => 
   dependsOn: [...new Set(service.dependsOn?.map(renamed))].filter((name) => name !== service.name),
 });
 
-/** The one that it stands for: by its machines, or as the only one of a format that it names. */
+/** Finds the service that a stub refers to: by shared hosts, or as the only one of a format that the stub names. */
 function realOf(standIn: Told, services: readonly Told[]): Told | undefined {
   const { formats } = standIn.standIn!;
   const others = services.filter((one) => !one.standIn && one.format !== standIn.format);
@@ -125,7 +125,10 @@ function needs(one: Service, other: Service, services: readonly Service[]): bool
   return needed.has(other.name);
 }
 
-/** What was found by looking at the stand-in as a cluster goes with it; what was found of lines in its file stays. */
+/**
+ * Merges a stub into the real service. Findings that treated the stub as a cluster are dropped; findings about lines of
+ * its file are kept.
+ */
 function inPlaceOf(standIn: Told, real: Told): Told {
   const given = valuesOf({ fields: standIn.standIn!.gives ?? {} });
   const fitting = given.filter(([path]) => !path.startsWith("platform.") || real.fields["platform.name"]);

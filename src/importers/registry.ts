@@ -14,7 +14,10 @@ import { sentinelConfig } from "./sentinel/config.js";
 import { terraformConfig } from "./terraform/config.js";
 import { zookeeperConfig } from "./zookeeper/config.js";
 
-/** Every kind of file that describes a cluster. The first that recognises a file reads it: what may hold others' settings comes first. */
+/**
+ * The importers of all file formats that describe a cluster. The first to recognize a file parses it, so formats that
+ * can embed other programs' settings come first.
+ */
 export const FILE_FORMATS: readonly Format[] = [
   terraformConfig,
   composeConfig,

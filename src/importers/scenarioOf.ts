@@ -5,20 +5,23 @@ import { writtenDuration } from "../input/units/duration.js";
 import { commentedYaml, type Field } from "../input/yaml/commentedYaml.js";
 import type { Change, Service, Value } from "./description/service.js";
 
-/** The fields of a service that hold something. */
+/** Lists the fields of a service that have a value, with their paths. */
 export const valuesOf = ({ fields }: Pick<Service, "fields">): [path: string, value: Value][] =>
   Object.entries(fields).filter((entry): entry is [string, Value] => entry[1] !== undefined);
 
-/** A value as a scenario has it. */
+/** Returns an imported value in scenario notation. */
 export const notated = ({ value, written }: Value): unknown => (written ? writtenDuration(Number(value)) : value);
 
 export const nodesOf = ({ fields }: Service): number => Number(fields.nodes?.value ?? 1);
 
-/** "Patroni on etcd, ttl 30 s, 3 nodes". */
+/** Summarizes a service: "Patroni on etcd, ttl 30 s, 3 nodes". */
 export const summaryOf = (service: Service): string =>
   said(service.summary, service.design && counted(nodesOf(service), "node")).join(", ");
 
-/** Undefined of what others run. A scheduler has work to do on one node too. */
+/**
+ * Returns the architecture of a service, or undefined for an external one. A scheduler keeps its architecture even on
+ * one node.
+ */
 export function architectureOf(service: Service): string | undefined {
   const { design } = service;
   if (design === undefined) return undefined;
@@ -26,7 +29,10 @@ export function architectureOf(service: Service): string | undefined {
   return designsThat((traits) => (isAlone ? traits.strategy === "none" : traits[design]))[0];
 }
 
-/** The service with something else in it; a platform that counts its nodes goes on doing so. */
+/**
+ * Returns a copy of a service with a change applied. A platform setting that counts the nodes follows the new node
+ * count.
+ */
 export function changed(service: Service, { fields = {}, ...others }: Change = {}): Service {
   const isReplaced = (path: string) => Object.keys(fields).some((other) => `${path}.`.startsWith(`${other}.`));
   const given = Object.entries(fields).map(([path, value]) => [path, value === undefined ? value : { value, why: "" }]);
@@ -37,7 +43,10 @@ export function changed(service: Service, { fields = {}, ...others }: Change = {
   return { ...service, ...others, fields: Object.fromEntries([...kept, ...given]) };
 }
 
-/** The scenario of some services: of one a cluster, of several a stack. Each value has the line it came from. */
+/**
+ * Formats services as scenario YAML: a cluster for one service, a stack for several. Each value's comment gives its
+ * source line.
+ */
 export function scenarioOf(
   services: readonly Service[],
   title: string,
@@ -60,7 +69,7 @@ function inStack(services: readonly Service[]): Field[] {
   const each = services.flatMap((service) => {
     const needed = (service.dependsOn ?? []).filter((name) => names.has(name));
     const places = Object.fromEntries(usedBy(service).map(({ name, nodes }) => [name, nodes]));
-    // The sites of a stack hold nodes: a service with one for its witness alone keeps its own.
+    // Every site of a stack must hold nodes, so a service with a witness-only site keeps its own sites.
     const isShared = shared.includes(service) && usedBy(service).length > 0;
     const own = said<Field>(
       isShared ? [...fieldsOf(service), { path: ["in"], value: places }] : alone(service),
@@ -97,6 +106,6 @@ function originOf({ why, at, isAssumed, written }: Value): string | undefined {
   return written ? `${why} is not in the file: its default` : why || undefined;
 }
 
-/** What a service is by itself, by the paths of a scenario. */
+/** Returns the values of a service as a standalone cluster, by scenario path. */
 export const valuesIn = (service: Service): Record<string, unknown> =>
   Object.fromEntries(alone(service).map(({ path, value }) => [path.join("."), value]));

@@ -13,12 +13,12 @@ import { scenarioOf, valuesOf } from "./scenarioOf.js";
 import type { ImportedSlo } from "./slo/select.js";
 import { separateSlos } from "./slo/separate.js";
 
-/** What some files describe together. */
+/** The system that a set of config files describes. */
 export interface System {
   readonly files: readonly { readonly file: string; readonly format: string }[];
-  /** At least one. */
+  /** The modeled services; at least one. */
   readonly services: readonly Service[];
-  /** Those that the files only point to, and that are in no scenario. */
+  /** Services that the files only refer to, and that appear in no scenario. */
   readonly aside: readonly Service[];
   readonly leftOut: readonly LeftOut[];
   /** The SLO that Sloth, Pyrra or OpenSLO documents among the files define. */
@@ -29,7 +29,10 @@ export interface System {
 
 export const formatOf = (source: Source): Format | undefined => FILE_FORMATS.find((one) => one.recognises(source));
 
-/** Reads the files of other programs as one system, or finds all that is wrong with them. Never throws for what stands in them. */
+/**
+ * Imports other programs' config files as one system, or returns all their problems. Never throws because of their
+ * content.
+ */
 export function systemIn(
   given: readonly Source[],
   catalogue: Catalogue,
@@ -86,7 +89,7 @@ function toldBy(format: Format, sources: readonly Source[], notes: Notes): Told[
   }
 }
 
-/** What a scenario may not say, told at the line that it came from. */
+/** Validates a service as a scenario, and reports each error at the source line of the value. */
 function beyondTheModel(service: Service, catalogue: Catalogue): Problem[] {
   const read = readScenario(scenarioOf([service], service.name), service.at.file, catalogue);
   const wrong =
@@ -128,7 +131,10 @@ const CLOUD_SIGNS: readonly (readonly [what: string, pattern: RegExp])[] = [
   ],
 ];
 
-/** Says where and how config files show that a system runs in a cloud, without quoting them; undefined if they do not. */
+/**
+ * Describes where and how config files show that a system runs in a cloud, without quoting them. Returns undefined if
+ * they do not.
+ */
 function findCloudEvidence(sources: readonly Source[], services: readonly Service[]): string | undefined {
   const describe = (at: Place, what: string): string => `${placeText(at)}: ${what}`;
   const rented = services.find(({ fields }) => fields.prices?.value === "cloud");

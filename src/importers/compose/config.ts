@@ -8,7 +8,7 @@ import { type Container, containersIn, filled, SWARM_NODES } from "./containers.
 import { findingsOf, restarts, tieOf } from "./findings.js";
 import { type Team, teamsOf } from "./teams.js";
 
-/** `services:` at the top, with names below it: that of a CI file is a list. */
+/** Matches a top-level `services:` mapping. In a CI file, `services` is a list. */
 const SERVICES = /^["']?services["']? *:(?![ \t]*\n\s*-)|^[ \t]*\{[\s\S]{0,5000}?"services" *: *\{/m;
 const OF_A_SERVICE = /(^[ \t]+|[{,] ?)"?(image|build|extends|deploy|restart|ports|environment|volumes)"? *:/m;
 
@@ -55,7 +55,7 @@ function leaveOut(containers: readonly Container[], isSwarm: boolean, notes: Not
   if (idle) notes.leaveOut(idle.at, "the wait for a person after a reboot, of what has no restart policy");
 }
 
-/** What each depends on, without what would close a circle. */
+/** Returns each group's dependencies, omitting any that would form a cycle. */
 function needsOf(teams: readonly Team[]): Map<Team, string[]> {
   const needs = new Map<Team, string[]>();
   const begun = new Set<Team>();
@@ -102,7 +102,7 @@ const DESIGNS = {
   standbys: "standbysFollow",
 } as const;
 
-/** Each container is a node, of which only the process fails. */
+/** Builds a service in which each container is a node whose only failure mode is a process crash. */
 function serviceOf(team: Team, isSwarm: boolean, hasOthers: boolean): Service {
   const { name, members, replicas, role, isPromoted } = team;
   const [first] = members;
@@ -137,10 +137,13 @@ function crashOf(container: Container, isSwarm: boolean): Value {
   return { value: { detection: text.replace(/m(?!s)/, "min") }, why: "delay", at };
 }
 
-/** swarmkit, manager/dispatcher: DefaultHeartBeatPeriod and defaultGracePeriodMultiplier. */
+/** Source: swarmkit, manager/dispatcher, DefaultHeartBeatPeriod and defaultGracePeriodMultiplier. */
 const HEARTBEAT = { value: { heartbeat: { every: "5s", misses: 3 } }, why: "the heartbeat of a swarm" };
 
-/** Replicas move to other nodes, unless they are tied to one; voters and standbys have a node each. */
+/**
+ * Adapts a service to a swarm. Replicas move to other nodes unless they are pinned; voters and standbys get a node
+ * each.
+ */
 function inSwarm(service: Service, { name, members, replicas, role }: Team): Service {
   const [first] = members;
   const fields = { ...service.fields, ...OF_A_MACHINE, detection: HEARTBEAT };

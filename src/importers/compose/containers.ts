@@ -5,33 +5,33 @@ import type { Notes } from "../description/notes.js";
 import { groupsOf, nameOf, someOf } from "../description/replicas.js";
 import { assumed, type Value } from "../description/service.js";
 
-/** An entry of `services:`. */
+/** An entry under `services:` in a Compose file. */
 export interface Container {
   readonly name: string;
   readonly at: Place;
-  /** A later file overrides an earlier one, and an entry the one that it extends. */
+  /** Looks up a setting. A later file overrides an earlier one, and an entry overrides the one that it extends. */
   get(...path: string[]): Tree;
   readonly software: Software;
   readonly replicas: Value<number>;
   readonly dependsOn: readonly string[];
-  /** A named volume on the disk of its host. */
+  /** The mount of a named volume on the host's own disk. */
   readonly localVolume: Tree | undefined;
 }
 
-/** Of a swarm, whose nodes no stack file counts. */
+/** The assumed size of a swarm, which no stack file states. */
 export const SWARM_NODES = assumed(3, "a swarm, as the file has settings for one; 3 nodes take each service (--nodes)");
 
-/** With the default of each variable that has one. */
+/** Replaces each `${VAR:-default}` in an entry with its default. */
 export const filled = ({ key, text, at }: Entry): Entry => ({
   key,
   at,
   text: text?.replace(/\$\{\w+:?-([^{}]*)\}/g, "$1"),
 });
 
-/** Those that keep running, and whether the files are for a swarm. */
+/** Parses the long-running containers, and detects whether the files are for a swarm. */
 export function containersIn(sources: readonly Source[], notes: Notes): { containers: Container[]; isSwarm: boolean } {
   const files = sources.flatMap(treesOf);
-  // Version 1 had its services at the top.
+  // Compose file version 1 had its services at the top level.
   const entries = files.flatMap((file) => either(file.get("services"), file).entries).filter((one) => one.entries[0]);
   const volumes = files.flatMap((file) => file.get("volumes").entries);
   const all = groupsOf(entries, ({ key }) => key).map((same) =>

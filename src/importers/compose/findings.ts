@@ -7,7 +7,10 @@ import type { Team } from "./teams.js";
 
 type Found = Finding | false | undefined;
 
-/** What holds on one host and in a swarm alike. On one host more voters or a failover change no figure. */
+/**
+ * Lists the findings for a container group, on one host or in a swarm. On one host, more voters or a failover would
+ * change no metric.
+ */
 export function findingsOf(team: Team, isSwarm: boolean): Finding[] {
   const { name, members, role, replicas, isPromoted } = team;
   const [{ at, software }] = members;
@@ -28,7 +31,10 @@ export function findingsOf(team: Team, isSwarm: boolean): Finding[] {
   );
 }
 
-/** A swarm restarts unless told, and passes over `restart`; Compose does only if told. */
+/**
+ * Whether a container is restarted after a crash. A swarm restarts by default and ignores `restart`; Compose restarts
+ * only if configured to.
+ */
 export function restarts({ get }: Container, isSwarm: boolean): boolean {
   const policy = get("deploy", "restart_policy");
   if (isSwarm || policy.exists) return !/^(none|no)$/.test(filled(policy.get("condition")).text ?? "");
@@ -74,7 +80,7 @@ function clash({ name, get, replicas }: Container): Found {
   );
 }
 
-/** The constraint that names a node in one of these ways. */
+/** Finds the placement constraint that pins a container to a node, as matched by `pattern`. */
 export const tieOf = ({ get }: Container, by = /node\.(hostname|id)\s*==/) =>
   get("deploy", "placement", "constraints").items.find(({ text = "" }) => by.test(text));
 

@@ -2,14 +2,14 @@ import { groupsOf } from "../description/replicas.js";
 import { assumed, type Value } from "../description/service.js";
 import type { Container } from "./containers.js";
 
-/** Entries that are one service: web1 and web2, or a database and its replicas. */
+/** Compose entries that form one service: web1 and web2, or a database and its replicas. */
 export interface Team {
   readonly name: string;
-  /** The one that serves comes first. */
+  /** The primary comes first. */
   readonly members: readonly [Container, ...Container[]];
   readonly replicas: Value<number>;
   readonly role: "replicas" | "voters" | "sentinels" | "standbys";
-  /** Is there anything in the files that would promote a standby? */
+  /** Whether anything in the files would promote a standby. */
   readonly isPromoted: boolean;
 }
 

@@ -6,17 +6,20 @@ import { findDuplicate } from "../description/lists.js";
 import { type Notes, timeOf } from "../description/notes.js";
 import type { Fields, Finding, Value } from "../description/service.js";
 
-/** What a corosync.conf says of the ring. */
+/** A parsed corosync.conf. */
 export interface Ring {
   readonly file: Block;
   readonly version: 1 | 2 | 3;
-  /** Lines that are neither a value nor the beginning or end of a section. */
+  /** Lines that are neither a value nor the start or end of a section. */
   readonly stray: readonly Block[];
 }
 
 export const isCorosyncConf = ({ text }: Source): boolean => /^[ \t]*(totem|nodelist|quorum)[ \t]*\{/m.test(text);
 
-/** @throws Unreadable */
+/**
+ * Parses a corosync.conf.
+ * @throws UnreadableFileError
+ */
 export function ringIn(source: Source): Ring {
   const lines = linesOf(source);
   const file = new Block("", lines[0]?.at ?? { file: source.file, line: 1 });
@@ -35,7 +38,10 @@ export function ringIn(source: Source): Ring {
   return { file, version: versionOf(file), stray };
 }
 
-/** No file says it (`version: 2` is the protocol's): it shows in what only one of them knows or needs. */
+/**
+ * Infers the Corosync version from settings that only one version supports or requires. No file states it: `version: 2`
+ * is the protocol version.
+ */
 function versionOf(file: Block): Ring["version"] {
   const totem = (key: string) => file.get("totem", key)?.text ?? "";
   const settings = [...file.all("totem"), ...file.all("totem", "interface")].flatMap(({ inside }) => inside);
@@ -50,7 +56,7 @@ function versionOf(file: Block): Ring["version"] {
   return (isUdp && encrypts) || totem("rrp_mode") || (isUnnamed && hasOldKeys) ? 2 : 3;
 }
 
-/** Those of the nodelist; before there was one, those of the first interface. */
+/** Lists the nodes of the nodelist or, in files that predate it, the members of the first interface. */
 function membersOf({ file }: Ring): Block[] {
   const listed = file.all("nodelist", "node");
   return listed.length > 0 ? listed : (file.all("totem", "interface")[0]?.all("member") ?? []);
@@ -61,7 +67,7 @@ export const hostsOf = (ring: Ring): string[] =>
     .flatMap(({ inside }) => inside.filter(({ key }) => /^name$|addr$/.test(key)))
     .map(({ text }) => text.toLowerCase());
 
-/** Undefined where they find one another by multicast and no votes are expected. */
+/** Returns the number of nodes, or undefined if they find each other by multicast and `expected_votes` is not set. */
 export function nodesOf(ring: Ring, notes: Notes): Value<number> | undefined {
   const members = membersOf(ring);
   if (members[0]) return { value: members.length, why: `${members[0].key} sections`, at: members[0].at };
@@ -70,7 +76,10 @@ export function nodesOf(ring: Ring, notes: Notes): Value<number> | undefined {
   return expected && { ...expected, value: Math.max(1, expected.value - ofDevice) };
 }
 
-/** The settings of the platform, and the same in words. The default token became 3 s in 3.1; 0 stands for a default. */
+/**
+ * Returns the platform's totem settings and a short summary. The default token became 3 s in Corosync 3.1; a value of 0
+ * selects the default.
+ */
 export function timesOf({ file, version }: Ring, nodes: Value<number>, notes: Notes): { ring: Fields; told: string } {
   const unlessZero = (given?: Value<number>) => (given?.value ? given : undefined);
   const time = (key: string) => notes.time(file.get("totem", key), "ms");

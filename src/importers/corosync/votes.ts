@@ -6,16 +6,16 @@ import { sum } from "../../kernel/collections.js";
 import type { Notes } from "../description/notes.js";
 import { assumed, type Change, doesNotStart, type Fields, type Finding, type Value } from "../description/service.js";
 
-/** The options of votequorum that are in force. Source: Corosync 3.1, exec/votequorum.c (votequorum_readconfig). */
+/** The votequorum options in effect. Source: Corosync 3.1, exec/votequorum.c (votequorum_readconfig). */
 export interface Votes {
   readonly at: Place;
-  /** Of each node. */
+  /** The votes of each node. */
   readonly each: readonly number[];
   readonly twoNode?: Value<boolean> | undefined;
   readonly device?: Value<string> | undefined;
   readonly tieBreaker?: Value<string> | undefined;
   readonly fields: Fields;
-  /** Of options that are refused or passed over. */
+  /** Findings for options that Corosync rejects or ignores. */
   readonly findings: readonly Finding[];
 }
 
@@ -61,7 +61,9 @@ export function votesIn(file: Block, nodes: number, notes: Notes): Votes {
   return { at: (option() ?? file).at, each, twoNode, device, tieBreaker, fields, findings };
 }
 
-/** calculate_quorum counts the members that are there, and not those of the nodelist. */
+/**
+ * Reports `two_node` with more than two nodes. calculate_quorum counts the members present, not those in the nodelist.
+ */
 const twoNodeOfMany = (at: Place, nodes: number): Finding => ({
   code: "two-node-of-many",
   severity: "error",
@@ -103,7 +105,7 @@ function expectedVotes(file: Block, listed: readonly number[], notes: Notes): Fi
   return [{ code: "expected-votes", severity: "warning", at: expected.at!, text, change: "remove expected_votes" }];
 }
 
-/** In a few words. */
+/** Summarizes the quorum rule in a few words. */
 export function votesText({ each, twoNode, device, tieBreaker }: Votes): string {
   if (device) return `quorum device (${device.value})`;
   const all = sum(each);
@@ -113,7 +115,10 @@ export function votesText({ each, twoNode, device, tieBreaker }: Votes): string 
   );
 }
 
-/** Votes that survive fewer losses than they could. @param withDevice the fields of the cluster once it has a quorum device. */
+/**
+ * Reports a vote distribution that survives fewer node losses than it could.
+ * @param withDevice the cluster's fields after adding a quorum device.
+ */
 export function tooFewVotes(votes: Votes, withDevice: NonNullable<Change["fields"]>): Finding[] {
   const { at, each, twoNode, device, tieBreaker } = votes;
   if (twoNode || device) return [];
@@ -134,7 +139,7 @@ export function tooFewVotes(votes: Votes, withDevice: NonNullable<Change["fields
   return [{ code: "even-voters", severity: all === 2 ? "error" : "warning", at, text, change, effect }];
 }
 
-/** The line that puts the quorum device on one of the nodes. */
+/** Finds the line that puts the quorum device on one of the cluster's own nodes. */
 export function deviceOnNode(file: Block, hosts: readonly string[]): Block | undefined {
   const host = file.get("quorum", "device", "net", "host");
   return host && (isLocal(host.text) || hosts.includes(host.text.toLowerCase())) ? host : undefined;

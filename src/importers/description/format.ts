@@ -2,18 +2,18 @@ import type { Source } from "../../input/source/source.js";
 import type { Notes } from "./notes.js";
 import type { Service } from "./service.js";
 
-/** The files of one software, in all forms that they have. */
+/** An importer for all the config file formats of one program. */
 export interface Format {
-  /** Of the software, as its makers write it. */
+  /** The program's name, as its makers spell it. */
   readonly name: string;
-  /** For the docs: which files, and what is taken from them. */
+  /** For the docs: `files` lists the supported files, and `extracts` what is read from them. */
   readonly files: string;
   readonly reads: string;
-  /** By a look at the text that parses nothing, so that a broken file is refused with its own reason. */
+  /** Recognizes a file without parsing it, so that a broken file is rejected with a specific error. */
   recognises(source: Source): boolean;
   /**
-   * What all files of this software that were given describe together; the service that one would ask about comes first.
-   * @throws Unreadable
+   * Returns the services that all the given files describe together, the main one first.
+   * @throws UnreadableFileError
    */
   read(sources: readonly Source[], notes: Notes): Service[];
 }

@@ -1,7 +1,7 @@
 import { isLocal, isPlaceholder, type Place } from "../../input/source/source.js";
 import type { Domain, Finding, Service } from "./service.js";
 
-/** Where several nodes have the same address they are lost together: their hosts as domains, and the finding. */
+/** Detects nodes that share an address and so fail together. Returns their hosts as failure domains, and a finding. */
 export function sharedHosts(hosts: readonly string[], at: Place): Pick<Service, "domains"> & { findings: Finding[] } {
   const names = hosts.map((host) => (isLocal(host) ? "localhost" : host));
   const domains = [...new Set(names)].map(

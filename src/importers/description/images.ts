@@ -1,12 +1,12 @@
-/** What the name of a container's image tells of its replicas. */
+/** What the name of a container image implies about its replicas. */
 export interface Software {
-  /** Without registry, owner and tag. */
+  /** The image name without registry, owner and tag. */
   readonly name: string;
-  /** A majority of its members must be there. */
+  /** Whether a majority of its members must be up. */
   readonly votes: boolean;
-  /** A second replica has data of its own, unless it is told to follow the first. */
+  /** Whether it stores data. A second replica then has its own data, unless configured to follow the first. */
   readonly hasData: boolean;
-  /** Its data can usually be made anew. */
+  /** Whether its data can usually be regenerated. */
   readonly isCache: boolean;
   readonly isPatroni: boolean;
 }

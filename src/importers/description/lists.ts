@@ -1,6 +1,6 @@
 import type { Finding } from "./service.js";
 
-/** Things in groups, each with the first that it belongs to. */
+/** Groups items, adding each to the first group whose first item it matches. */
 export function grouped<T>(things: readonly T[], belongs: (one: T, first: T) => boolean): [T, ...T[]][] {
   const groups: [T, ...T[]][] = [];
   for (const one of things) {
@@ -11,14 +11,14 @@ export function grouped<T>(things: readonly T[], belongs: (one: T, first: T) => 
   return groups;
 }
 
-/** "a, b, c and 4 more". */
+/** Formats up to four names, or three and a count: "a, b, c and 4 more". */
 export const firstFew = (names: readonly string[]): string =>
   names.length > 4 ? `${names.slice(0, 3).join(", ")} and ${names.length - 3} more` : names.join(", ");
 
-/** For a finding about something that is not in the scenario. */
+/** Removes the effect from a finding about something that is not in the scenario. */
 export const withoutEffect = (finding: Finding): Finding => ({ ...finding, effect: undefined });
 
-/** The first item whose key an earlier one has. */
+/** Returns the first item whose key equals that of an earlier item. */
 export function findDuplicate<T>(items: readonly T[], keyOf: (item: T) => unknown): T | undefined {
   const seen = new Set<unknown>();
   return items.find((item) => seen.size === seen.add(keyOf(item)).size);

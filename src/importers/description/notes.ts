@@ -3,7 +3,7 @@ import { type Problem, quote } from "../../input/diagnostics/problem.js";
 import { type Entry, isPlaceholder, type Place } from "../../input/source/source.js";
 import type { Value } from "./service.js";
 
-/** Something that bears on availability and is in no figure. */
+/** Something in a config file that affects availability but is not modeled. */
 export interface LeftOut {
   readonly at: Place;
   readonly text: string;
@@ -11,7 +11,7 @@ export interface LeftOut {
 
 const SECONDS = { ms: 0.001, s: 1 } as const;
 
-/** Reads the values of a file, and keeps what is wrong with them and what is left out, to be told all at once. */
+/** Parses config values, and collects their problems and omissions so that all can be reported at once. */
 export class Notes {
   readonly problems: Problem[] = [];
   readonly leftOut: LeftOut[] = [];
@@ -20,7 +20,7 @@ export class Notes {
     this.leftOut.push({ at, text });
   }
 
-  /** Of a value only the first word is quoted: a line that has run into it may hold anything. */
+  /** Records an invalid value. Only its first word is quoted, because a line that ran into it may contain secrets. */
   refuse({ key, text = "", at }: Entry, wanted: string): undefined {
     const [word = "", more] = maskSecrets(text.trim()).split(/\s+/);
     const message = isPlaceholder(word)
@@ -29,7 +29,7 @@ export class Notes {
     this.problems.push({ ...at, path: key, message });
   }
 
-  /** A whole number; undefined where there is none, which is a problem if something else stands there. */
+  /** Parses an integer ≥ `min`. Returns undefined if it is absent or invalid, and records a problem if invalid. */
   count(entry: Entry | undefined, least = 0): Value<number> | undefined {
     if (entry?.text === undefined) return undefined;
     const value = /^[+-]?\d{1,15}(\.0)?$/.test(entry.text.trim()) ? Number(entry.text) : Number.NaN;
@@ -37,7 +37,7 @@ export class Notes {
     return this.refuse(entry, least >= 0 ? `a whole number of ${least} or more` : "a whole number");
   }
 
-  /** A time that the file counts in a unit without saying it. */
+  /** Parses a duration written as a bare number in the given unit. */
   time(entry: Entry | undefined, unit: keyof typeof SECONDS): Value<number> | undefined {
     if (entry?.text === undefined) return undefined;
     if (!/^\+?(\d{1,15}(\.\d*)?|\.\d+)$/.test(entry.text.trim()))
@@ -53,7 +53,7 @@ export class Notes {
   }
 }
 
-/** A time as a file would count it: for the default of a setting that is not there. */
+/** Creates a duration value from a count in the file's unit, such as the default of an absent setting. */
 export const timeOf = (key: string, count: number, unit: keyof typeof SECONDS): Value<number> => ({
   value: tidy(count * SECONDS[unit]),
   why: key,

@@ -3,41 +3,44 @@ import type { Place } from "../../input/source/source.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import { assumed, type Change, type Domain, type Fields, type Finding, type Service, type Value } from "./service.js";
 
-/** Things by what they have in common, in the order in which they come. */
+/** Groups items by key, in order of first appearance. */
 export const groupsOf = <T>(all: readonly T[], keyOf: (one: T) => unknown): [T, ...T[]][] => [
   ...groupBy(all, keyOf).values(),
 ];
 
-/** "a, b, c, d and 3 more". */
+/** Formats up to five distinct names, or four and a count: "a, b, c, d and 3 more". */
 export function someOf(all: readonly string[]): string {
   const names = unique(all);
   return names.length > 5 ? `${names.slice(0, 4).join(", ")} and ${names.length - 4} more` : names.join(", ");
 }
 
-/** What stands where a name should, as far as it is one: a line that has run into it may hold anything. */
+/** Returns the leading part of a text that is a valid name. A line that ran into it may contain secrets. */
 export const nameOf = (text = ""): string | undefined => /^(?!__)[\p{L}\d_.$‹›{}-]{1,120}/u.exec(text)?.[0];
 
-/** Zones that a file does not name. */
+/** Names for zones that a file does not name. */
 export const SOME_ZONES = ["zone a", "zone b", "zone c"];
 
-/** The zone of each of so many nodes that are dealt out in turn. */
+/** Returns the zone of each node when nodes are assigned to zones in turn. */
 export const dealtOut = (nodes: number, zones: readonly string[]): string[] =>
   Array.from({ length: zones.length > 0 ? Math.min(nodes, MOST_REPLICAS) : 0 }, (_, i) => zones[i % zones.length]!);
 
-/** More are refused by a scenario. */
+/** A scenario rejects more replicas than this. */
 const MOST_REPLICAS = 10_000;
 
-/** @param zones that of each node. */
+/**
+ * Builds a failure domain for each zone.
+ * @param zones the zone of each node.
+ */
 export const inZones = (zones: readonly string[]): Domain[] =>
   groupsOf(zones, String).map((same) => ({ name: same[0], kind: "zone", nodes: same.length }));
 
-/** Of machines that a provider replaces. */
+/** The scenario fields for rented machines, which the provider replaces. */
 export const RENTED: Fields = {
   prices: { value: "cloud", why: "the machines are rented" },
   repairContract: { value: "cloud-replace", why: "the provider has another machine" },
 };
 
-/** How many replicas must serve, which no file says. */
+/** Returns the assumed number of replicas that must be up, which no file states. */
 export const neededOf = (replicas: number, votes = false): Value<number> => {
   if (replicas === 1) return { value: 1, why: "" };
   return votes
@@ -54,7 +57,7 @@ export const singleReplica = (at: Place, text: string, change: string, mended: C
   effect: { of: "downtime", mended },
 });
 
-/** That several nodes have one zone. */
+/** Reports several nodes that are all in one zone. */
 export function oneZone(at: Place, of: string, domains: readonly Domain[], change: string): Finding | false {
   const [zone, other] = domains;
   if (!zone || other || zone.nodes < 2) return false;
@@ -68,7 +71,10 @@ export function oneZone(at: Place, of: string, domains: readonly Domain[], chang
   };
 }
 
-/** Findings with these codes and the same severity and change are told of the first service that has them, with the names of the others. */
+/**
+ * Reports findings with one of these codes and the same severity and change only once, on the first service, naming the
+ * others.
+ */
 export function toldOnce(services: readonly Service[], codes: readonly string[]): Service[] {
   const all = services.flatMap(({ name, findings = [] }) => findings.map((finding) => ({ name, finding })));
   const groups = groupsOf(all, ({ finding }) =>
@@ -87,6 +93,6 @@ export function toldOnce(services: readonly Service[], codes: readonly string[])
   }));
 }
 
-/** Of services that a scheduler places on the same nodes. */
+/** The omission to report for services that a scheduler places on the same nodes. */
 export const SHARED_NODES =
   "that services share nodes: each is given its own, so that downtime and costs of all together are too high";

@@ -2,113 +2,124 @@ import type { Traits } from "../../cluster/traits.js";
 import type { Place } from "../../input/source/source.js";
 import type { FaultKind } from "../../platforms/protocol.js";
 
-/** What a field of a scenario holds, and how that is known. */
+/** The value of a scenario field, and where it comes from. */
 export interface Value<T = unknown> {
-  /** In the notation of a scenario; of a time, its seconds. */
+  /** The value in scenario notation, or in seconds for a duration. */
   readonly value: T;
-  /** The name that it has in the file, or how it follows from what stands there. */
+  /** The setting's name in the file, or how the value follows from the file. */
   readonly why: string;
-  /** Left out where no line says it: a default of the software, or assumed. */
+  /** The source location; absent for a default of the software or an assumption. */
   readonly at?: Place | undefined;
-  /** Of a time: how the file would say so many seconds. */
+  /** For a duration, formats seconds as the file would write them. */
   readonly written?: (seconds: number) => string;
-  /** The file cannot know it: the answer says so, and another file that does know wins. */
+  /** Set if the file cannot determine the value. The result says so, and a value from another file takes precedence. */
   readonly isAssumed?: true;
 }
 
-/** By their paths in a scenario: `nodes`, `platform.settings.ttl`. */
+/** Imported values by scenario path: `nodes`, `platform.settings.ttl`. */
 export type Fields = Readonly<Record<string, Value | undefined>>;
 
-/** A failure domain. Services that name the same one are lost with it together. */
+/** A failure domain. Services that name the same one fail together with it. */
 export interface Domain {
   readonly name: string;
   readonly kind: "region" | "zone" | "site" | "host";
-  /** Of this service; 0 where only its witness is. */
+  /** The number of this service's nodes in the domain; 0 if only its witness is there. */
   readonly nodes: number;
 }
 
-/** One cluster that files describe. */
+/** A cluster described by config files. */
 export interface Service {
   readonly name: string;
-  /** Where it begins. */
+  /** Where its definition starts. */
   readonly at: Place;
-  /** What was understood, in a few words and without the number of nodes: "Patroni on etcd, ttl 30 s". */
+  /** A short description without the node count: "Patroni on etcd, ttl 30 s". */
   readonly summary: string;
-  /** The plainest design with this trait is its architecture, unless it has one node. Left out of what others run (`availability`). */
+  /**
+   * The trait that selects the architecture: the simplest one that has it, unless there is only one node. Absent for an
+   * external service, which has `availability` instead.
+   */
   readonly design?: keyof Traits | undefined;
   readonly fields: Fields;
   readonly domains?: readonly Domain[] | undefined;
-  /** Services of the same format, by name. */
+  /** The names of the services, of the same format, that it depends on. */
   readonly dependsOn?: readonly string[] | undefined;
-  /** Names and addresses of its machines, by which other files know it. */
+  /** The names and addresses of its machines, by which other files refer to it. */
   readonly hosts?: readonly string[] | undefined;
-  /** A process on the machine of a service that it depends on: a question about one cluster is about that one. */
+  /**
+   * Set for a process on the host of a service that it depends on. A query about a single cluster then applies to that
+   * service.
+   */
   readonly isGuest?: true;
   readonly standIn?: StandIn | undefined;
-  /** The time to shorten where a failover takes longer than the RTO: the path of one of its fields. */
+  /** The path of the field to shorten if failover takes longer than the RTO. */
   readonly timeout?: string | undefined;
-  /** Its other replicas go on serving: to users a failover is over once the loss is detected. */
+  /** Whether other replicas keep serving, so that for users a failover ends once the failure is detected. */
   readonly othersServe?: boolean;
   readonly findings?: readonly Finding[] | undefined;
-  /** Those that another service of the files has too, and that are told there unless this one is asked about alone. */
+  /** Findings shared with another service and reported there, unless this service is queried alone. */
   readonly toldOfOthers?: readonly Finding[] | undefined;
 }
 
-/** Of a service that a file only points to, as a balancer to its servers: the files of that service say it better, where they are given. */
+/**
+ * Marks a service that a file only refers to, as a load balancer does to its backends. That service's own files replace
+ * the stub if they are given.
+ */
 interface StandIn {
-  /** Names of the formats that it can be of; none: whatever runs on its hosts. */
+  /** The formats that the real service can have. If empty, it is whatever runs on the stub's hosts. */
   readonly formats: readonly string[];
-  /** What holds of that service because of this file, such as how its clients find it. */
+  /** Fields that this file determines for the real service, such as how its clients find it. */
   readonly gives?: Fields | undefined;
-  /** What is left out once that service is in its place. */
+  /** The omission to report once the real service has replaced the stub. */
   readonly leavesOut?: string;
-  /** What is found of that service because of this file, in the place of findings whose effects are the stand-in's. */
+  /**
+   * Findings from this file about the real service. They replace the findings whose effects were computed on the stub.
+   */
   readonly findings?: readonly Finding[] | undefined;
-  /** Too little is known of it for a scenario: it is there for its findings. */
+  /** Set if too little is known to build a scenario. The stub then exists only for its findings. */
   readonly isAside?: true;
 }
 
-/** What an expert would say at first sight. */
+/** A weakness in a configuration that an expert would spot at once. */
 export interface Finding {
-  /** Stays as it is, for programs: `even-voters`. */
+  /** A stable identifier for programs, such as `even-voters`. */
   readonly code: string;
-  /** error: it loses data, does not start, or cannot fail over; warning: it costs downtime; note: good to know. */
+  /** error: it loses data, does not start or cannot fail over; warning: it costs downtime; note: for information. */
   readonly severity: "error" | "warning" | "note";
   readonly at: Place;
   readonly text: string;
-  /** The line to write, or what to do. */
+  /** The fix: a line to write or an action to take. */
   readonly change: string;
-  /** Left out where no model tells it, as of a line that does nothing. */
+  /** Absent if no model can quantify it, as for a line that does nothing. */
   readonly effect?: Effect | undefined;
 }
 
-/** How the effect of a finding is computed: a figure of the service as it is, and as it would be. */
+/** How to quantify a finding: a metric of the service before and after the fix. */
 export interface Effect {
   readonly of: "downtime" | "failover" | "splitBrains";
-  /** Of a failover; a lost host unless told. */
+  /** The fault that triggers the failover. Defaults to the loss of a host. */
   readonly fault?: FaultKind;
-  /** What both are looked at with, as partitions where the finding is about them. */
+  /** A change applied both before and after the fix, such as partitions for a finding about them. */
   readonly given?: Change;
-  /** Left out where the change moves nothing. */
+  /** The fix; absent if it does not affect the metric. */
   readonly mended?: Change;
 }
 
-/** A service with something else in it. */
+/** A modification of an imported service. */
 export interface Change extends Pick<Service, "design" | "domains"> {
-  /** In the notation of a scenario; undefined takes a field or a block away. */
+  /** New values in scenario notation. Undefined removes a field or block. */
   readonly fields?: Readonly<Record<string, unknown>>;
 }
 
-/** What a file cannot know. */
+/** Creates a value that the file cannot determine, marked as assumed. */
 export const assumed = <T>(value: T, why: string): Value<T> => ({ value, why, isAssumed: true });
 
-/** The fields of a platform with these settings; those that are undefined keep their presets. */
+/** Builds the fields for a platform with these settings. Undefined settings keep their presets. */
 export const platformFields = (name: string, settings: Fields): Fields => ({
   "platform.name": { value: name, why: "" },
   ...Object.fromEntries(Object.entries(settings).map(([path, value]) => [`platform.settings.${path}`, value])),
 });
 
-/** That the daemon does not take the file as it is. */
+/** Creates the finding that the daemon rejects the file as it is. */
 export const doesNotStart = (at: Place, text: string, change: string): Finding => ({
   code: "does-not-start",
   severity: "error",
@@ -117,7 +128,10 @@ export const doesNotStart = (at: Place, text: string, change: string): Finding =
   change,
 });
 
-/** That nothing takes over by itself: for a service whose `coverage` is 0 %, so that each takeover is a person's. */
+/**
+ * Creates the finding that there is no automatic failover, for a service whose `coverage` is 0% so that every failover
+ * is manual.
+ */
 export const noFailover = (at: Place, text: string, change: string): Finding => ({
   code: "no-automatic-failover",
   severity: "error",
@@ -127,7 +141,10 @@ export const noFailover = (at: Place, text: string, change: string): Finding => 
   effect: { of: "downtime", mended: { fields: { coverage: undefined } } },
 });
 
-/** Nodes that lose sight of each other now and then, as often as the presets say: what findings about two writers are looked at with. */
+/**
+ * Builds a change that splits the nodes across two racks, which partition at the preset rate. Split-brain findings are
+ * evaluated under it.
+ */
 export const partitioned = (nodes: number): Change => ({
   domains: [],
   fields: {

@@ -11,18 +11,21 @@ import {
   type Value,
 } from "./service.js";
 
-/** Members of which a majority decides, as a file tells of them. */
+/** A majority-quorum cluster as a config file describes it. */
 interface Ensemble extends Pick<Service, "name" | "at" | "summary" | "findings"> {
   readonly voters: Value<number>;
-  /** Of each voter; none where the file does not name them. */
+  /** The host of each voter; empty if the file does not name them. */
   readonly hosts: readonly string[];
   readonly platform: string;
   readonly settings: Fields;
-  /** Among the settings. */
+  /** The name of the failover timeout among `settings`. */
   readonly timeout: string;
 }
 
-/** Fewer than three elect nobody after a loss, so that their platform has nothing to do. */
+/**
+ * Builds the service for a majority-quorum cluster. Fewer than three voters cannot elect a leader after a loss, so no
+ * platform is set for them.
+ */
 export function ensemble({ voters, platform, settings, timeout, findings = [], ...told }: Ensemble): Service {
   const shared = sharedHosts(told.hosts, told.at);
   return {
@@ -35,7 +38,10 @@ export function ensemble({ voters, platform, settings, timeout, findings = [], .
   };
 }
 
-/** What there is to say of so many voters. @param voter what one is called: "member of etcd". */
+/**
+ * Reports a single voter or an even number of voters.
+ * @param voter the name of one voter in messages: "member of etcd".
+ */
 export function voterFindings(voters: number, at: Place, voter: string): Finding[] {
   if (voters > 1 && voters % 2 === 1) return [];
   const enough = Math.max(3, voters + 1);
@@ -55,7 +61,10 @@ export function voterFindings(voters: number, at: Place, voter: string): Finding
   return [{ code: "even-voters", severity: voters === 2 ? "error" : "warning", text, ...mend }];
 }
 
-/** How often there are two writers where both sides of a partition go on, and where only a majority does. */
+/**
+ * Builds the effect that compares the split-brain rate when both sides of a partition continue with that when only the
+ * majority does.
+ */
 export function ignoredQuorum(nodes: number): Effect {
   const { domains, fields } = partitioned(nodes);
   return {

@@ -36,7 +36,7 @@ const variablesIn = (source: Source): Entry[] =>
     })),
   );
 
-/** Each at its own line, though they are one command. */
+/** Parses command-line flags, giving each its own source line although they form one command. */
 function flagsIn(source: Source): Entry[] {
   requireRendered(source);
   return source.text
@@ -50,7 +50,7 @@ function flagsIn(source: Source): Entry[] {
     );
 }
 
-/** Options that 3.5 no longer has: a file with one is for a release in which pre-vote was off. */
+/** Options removed in etcd 3.5. A file that has one is for a release in which pre-vote was off by default. */
 const BEFORE_PRE_VOTE = ["debug", "log-package-levels", "log-output"];
 
 function clusterIn(entries: readonly Entry[], { file }: Source, notes: Notes): Service {
@@ -108,10 +108,10 @@ function clusterIn(entries: readonly Entry[], { file }: Source, notes: Notes): S
   });
 }
 
-/** A flag that hands on a variable counts less than that variable. */
+/** Whether a flag only forwards an `ETCD_` variable. The variable itself then takes precedence. */
 const isHandedOn = ({ text = "" }: Entry): boolean => /^\$\{?ETCD_/.test(text);
 
-/** Hosts by the names of members; one may have several addresses. */
+/** Returns the hosts by member name. A member may be listed with several addresses. */
 function membersIn(listed: Entry | undefined, notes: Notes): Map<string, string> {
   const pairs = listed?.text?.match(/[^\s,]+/g)?.map((member) => member.split("=")) ?? [];
   if (pairs.some((pair) => pair.length < 2)) notes.refuse(listed!, "a list of name=address");

@@ -24,7 +24,7 @@ export const galeraConfig: Format = {
   },
 };
 
-/** Those of the groups that the server reads, in one spelling. */
+/** Parses the options of the groups that the server reads, with normalized keys. */
 function optionsIn(source: Source, notes: Notes): Entry[] {
   let isRead = true;
   const lines = linesOf(source, /^;.*|#.*/).filter(({ text, at }) => {
@@ -110,7 +110,7 @@ function clusterIn(options: ReadonlyMap<string, Entry>, notes: Notes): Service {
   });
 }
 
-/** A period in ISO 8601, or in seconds. */
+/** Parses a period given in ISO 8601 or in seconds. */
 function periodOf(key: string, entry: Entry | undefined, usual: number, notes: Notes): Value<number> {
   const read = entry && parseDuration(/^[\d.]+$/.test(entry.text!) ? `${entry.text}s` : entry.text!);
   if (read && !("value" in read)) notes.refuse(entry, "a period such as PT5S");

@@ -9,7 +9,7 @@ import { findingsOf } from "./findings.js";
 import { asksPatroni, type Pool, triesAnother } from "./pool.js";
 import { inSeconds, timeIn } from "./proxies.js";
 
-/** The service of backends on the same machines; the first gives the figures. */
+/** Builds one service from backends that share their hosts. The first backend determines the metrics. */
 export function backendOf([pool, ...others]: readonly [Pool, ...Pool[]], notes: Notes): Service {
   const { proxy, servers, software } = pool;
   const hosts = servers.map(({ host }) => host);
@@ -62,12 +62,12 @@ function failoverOf(pool: Pool, nodes: Value<number>, notes: Notes): Fields {
     };
   if (pool.check) return platformFields("haproxy", pool.check.settings);
   if (triesAnother(pool)) return { detection: timeIn(pool.proxy.any("timeout connect", "contimeout"), notes) };
-  // While any of them is dead some requests fail, which counts as down.
+  // While any server is dead some requests fail, which counts as downtime.
   if (pool.isBalanced) return { "service.need": nodes };
   return { coverage: { value: "0%", why: "without a check a person takes a dead server out" } };
 }
 
-/** How the clients leave a lost server, and find a new primary. */
+/** Builds the fields for how clients leave a failed server and find a new primary. */
 function clientsOf({ proxy, check, findsPrimary }: Pool, notes: Notes): Fields {
   if (!check || !(check.cutsSessions || findsPrimary)) return {};
   const timeout =

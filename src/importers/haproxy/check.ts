@@ -3,20 +3,20 @@ import type { Notes } from "../description/notes.js";
 import type { Fields, Value } from "../description/service.js";
 import { inSeconds, optionOf, type Server, timeIn } from "./proxies.js";
 
-/** The health check of a server. */
+/** The health check of an HAProxy server. */
 export interface Check {
-  /** Of the platform. */
+  /** The settings of the `haproxy` platform. */
   readonly settings: Fields & { readonly inter: Value<number>; readonly fall: Value<number>; readonly asks: Value };
-  /** Of the clients: how they come to a server that begins to pass it. */
+  /** Client settings for how soon traffic reaches a server that starts to pass the check. */
   readonly rising: Fields;
-  /** Least and most seconds from the loss of a host until it is marked down. */
+  /** The minimum and maximum seconds from the loss of a host until it is marked down. */
   readonly down: readonly [number, number];
   readonly cutsSessions: boolean;
-  /** What it asks and expects, and at which port. It may hold a password. */
+  /** What the check sends and expects, and on which port. It may contain a password. */
   readonly question: string;
 }
 
-/** Where a scenario has the settings of the clients. */
+/** The scenario path of the client settings. */
 export const CLIENTS = "platform.settings.clients";
 
 const PROTOCOLS = [

@@ -19,7 +19,7 @@ export const haproxyConfig: Format = {
   read: servicesIn,
 };
 
-/** With the balancer they fill a stack. */
+/** Together with the balancer, this many backends fill a stack. */
 const MOST_BACKENDS = 99;
 
 function servicesIn(sources: readonly Source[], notes: Notes): Service[] {
@@ -44,7 +44,7 @@ function servicesIn(sources: readonly Source[], notes: Notes): Service[] {
 
 const isComputed = ({ text }: Block): boolean => /[%$]/.test(text);
 
-/** Without those that no request comes to, and helpers on the balancer's own machine. */
+/** Drops pools that receive no requests, and helpers on the balancer's own host. */
 function serving(pools: readonly Pool[], routes: readonly Block[], notes: Notes): Pool[] {
   const without = (some: readonly Pool[], is: (pool: Pool) => boolean, why: string): Pool[] => {
     const left = some.filter(is);
@@ -88,7 +88,7 @@ const balancerOf = ({ at }: Block, backends: readonly Service[], findings: reado
   ],
 });
 
-/** One finding for all backends that have one server, at the first of them. */
+/** Adds one finding for all single-server backends, on the first of them. */
 function withSingleServers(backends: readonly Service[]): Service[] {
   const single = backends.filter(({ fields }) => fields.nodes?.value === 1);
   return backends.map((backend) => {
@@ -105,7 +105,7 @@ function withSingleServers(backends: readonly Service[]): Service[] {
   });
 }
 
-/** A note that holds of several backends is told of the first. */
+/** Reports a note that applies to several backends only on the first. */
 function withNotesOnce(backends: readonly Service[]): Service[] {
   const all = backends.flatMap(({ findings = [] }) => findings);
   const once = (finding: Finding): Finding[] => {

@@ -5,7 +5,7 @@ import type { Finding } from "../description/service.js";
 import { CLIENTS } from "./check.js";
 import { type Pool, triesAnother } from "./pool.js";
 
-/** Whoever writes `inter 60` or less has hardly milliseconds in mind. */
+/** An `inter` of 60 (ms) or less was probably meant in seconds. */
 const MEANT_AS_SECONDS = 0.06;
 
 export function findingsOf(pool: Pool): Finding[] {
@@ -67,7 +67,7 @@ export function findingsOf(pool: Pool): Finding[] {
   );
 }
 
-/** The last resort needs no check. */
+/** Reports servers without a health check. The last backup needs none, as it is the last resort. */
 function unchecked(pool: Pool): Finding | undefined {
   const last = pool.servers.findLast(({ isBackup }) => isBackup);
   const blind = pool.servers.filter((server) => !server.isChecked && server !== last);

@@ -3,19 +3,19 @@ import type { Notes } from "../description/notes.js";
 import { type Check, checkOf } from "./check.js";
 import { optionOf, type Server, serversOf } from "./proxies.js";
 
-/** The servers of a backend, and what their ports and checks betray of them. */
+/** The servers of an HAProxy backend, and what their ports and checks reveal about them. */
 export interface Pool {
   readonly proxy: Block;
-  /** At least one. Backups are among them only behind a single server, whose standbys they are. */
+  /** At least one server. Backups are included only if they are standbys of a single active server. */
   readonly servers: readonly Server[];
   readonly uncounted: readonly Server[];
-  /** The slowest. */
+  /** The slowest health check. */
   readonly check: Check | undefined;
-  /** The format of the software that they seem to run. */
+  /** The importer name of the software that the servers appear to run. */
   readonly software: string | undefined;
-  /** Only the primary passes the check. */
+  /** Whether only the primary passes the check. */
   readonly findsPrimary: boolean;
-  /** All serve at once. */
+  /** Whether all servers are active at once. */
   readonly isBalanced: boolean;
 }
 
@@ -27,7 +27,7 @@ const BY_PORT: readonly [RegExp, string][] = [
   [/:2379$/, "etcd"],
 ];
 
-/** Patroni's REST API answers 200 to these, and to /, on the primary alone. */
+/** Patroni's REST API returns 200 for these paths, and for /, only on the primary. */
 const OF_PRIMARY = /\/(master|primary|leader|read-write)\b|role:master/;
 
 export const asksPatroni = ({ software, check }: Pick<Pool, "software" | "check">): boolean =>
@@ -51,7 +51,7 @@ export function poolOf(proxy: Block, proxies: readonly Block[], notes: Notes): P
   return { proxy, servers: isBalanced ? active : all, uncounted, check, software, findsPrimary, isBalanced };
 }
 
-/** A server that tracks another has the check of that one. */
+/** Resolves `track`: a server that tracks another uses that one's check. */
 function checkedAs(proxy: Block, server: Server, proxies: readonly Block[], notes: Notes): [Block, Server] {
   const [name, backend = proxy.text] = server.options.get("track")?.text.split("/").reverse() ?? [];
   const other = name && proxies.find(({ key, text }) => key !== "frontend" && text === backend);
@@ -59,13 +59,13 @@ function checkedAs(proxy: Block, server: Server, proxies: readonly Block[], note
   return other && tracked ? [other, tracked] : [proxy, server];
 }
 
-/** Other ports of the same machines, or the replicas of a primary. */
+/** Whether a pool is other ports of the same hosts as `other`, or the replicas of its primary. */
 export function isPartOf(one: Pool, other: Pool): boolean {
   const isWithin = (a: Pool, b: Pool) => a.servers.every(({ host }) => b.servers.some((known) => known.host === host));
   if (other.findsPrimary && one.software === other.software) return isWithin(one, other);
   return one.servers.length === other.servers.length && isWithin(one, other) && isWithin(other, one);
 }
 
-/** Without a check a connection that fails is tried at another server, though never at a backup. */
+/** Whether a failed connection is retried on another server even without a check. It is never retried on a backup. */
 export const triesAnother = ({ proxy, isBalanced }: Pool): boolean =>
   isBalanced && optionOf(proxy, "redispatch") !== undefined && proxy.get("retries")?.text !== "0";

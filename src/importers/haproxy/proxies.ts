@@ -7,8 +7,9 @@ const SECTION =
   /^(global|defaults|frontend|backend|listen|peers|resolvers|userlist|mailers|cache|program|ring|http-errors|fcgi-app|log-forward|log-profile|crt-store|traces|acme)$/;
 
 /**
- * The frontends, backends and listens of files that are read one after the other, each with the lines of its defaults before its own.
- * `option x`, `no option x` and `timeout x` are one keyword each. @throws Unreadable
+ * Parses the frontend, backend and listen sections of files read in sequence, each with the lines of its defaults
+ * before its own. `option x`, `no option x` and `timeout x` each count as one keyword.
+ * @throws UnreadableFileError
  */
 export function proxiesIn(sources: readonly Source[], notes: Notes): Block[] {
   const sections: Block[] = [];
@@ -30,7 +31,7 @@ export function proxiesIn(sources: readonly Source[], notes: Notes): Block[] {
   return sections.filter(({ key }) => ["frontend", "backend", "listen"].includes(key));
 }
 
-/** With the variables that the file itself sets, or gives a default. */
+/** Parses the statements of a file, substituting the variables that it sets or gives a default. */
 function statementsOf(source: Source, notes: Notes): Block[] {
   const variables = new Map<string, string | undefined>();
   const filled = (word: string) =>
@@ -58,15 +59,15 @@ export interface Server {
   readonly name: string;
   readonly address: string;
   readonly host: string;
-  /** Each word of its line, and of the `default-server` lines before it, with the word that follows. */
+  /** Each word of the server line and of earlier `default-server` lines, with the next word as its argument. */
   readonly options: Block;
   readonly isBackup: boolean;
   readonly isChecked: boolean;
-  /** Of a `server-template`, which the name service fills or leaves empty. */
+  /** Whether it is a slot of a `server-template`, which DNS may fill or leave empty. */
   readonly isSlot: boolean;
 }
 
-/** Those that get requests, now or when others are down. */
+/** Parses the servers that receive requests, now or when others are down. */
 export function serversOf(proxy: Block, notes: Notes): Server[] {
   const optionsIn = ({ words, at }: Block, from: number) =>
     words.slice(from).map((word, i) => new Block(word, at, [words[from + i + 1] ?? ""]));
@@ -94,7 +95,7 @@ export function serversOf(proxy: Block, notes: Notes): Server[] {
   });
 }
 
-/** The port follows the last colon, also of an IPv6 address without brackets. */
+/** Returns the host of a server address. The port follows the last colon, even in an IPv6 address without brackets. */
 function hostIn(address: string): string {
   if (/^(unix@|abnsz?@|sockpair@|\/)/.test(address)) return "localhost";
   return /^(?:\w+@)?([\da-f]*:[\da-f:]+):\d*$/i.exec(address)?.[1] ?? hostOf(address);
@@ -114,7 +115,7 @@ export const inSeconds = (why: string, value: number): Value<number> => ({
   written: (seconds) => (Number.isInteger(seconds) ? `${seconds}s` : `${Number((seconds * 1000).toPrecision(12))}ms`),
 });
 
-/** Milliseconds unless it has a unit; 0 is as if it were not there. */
+/** Parses an HAProxy duration, in milliseconds unless it has a unit. 0 is treated as unset. */
 export function timeIn(entry: Block | undefined, notes: Notes): Value<number> | undefined {
   if (!entry) return undefined;
   const [, count, unit = "ms"] = /^(\d{1,12})(?:(us|ms|s|m|h|d)[a-z]*)?$/.exec(entry.text) ?? [];

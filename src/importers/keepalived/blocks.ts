@@ -2,12 +2,18 @@ import { Block } from "../../input/source/block.js";
 import { type Line, linesOf, type Source, Unreadable } from "../../input/source/source.js";
 import type { Notes } from "../description/notes.js";
 
-/** Stands before a block whose keyword touches its {. keepalived parts words at blanks only; here it is read as it was meant. */
+/**
+ * The key of a marker placed before a block whose keyword touches its `{`. keepalived splits tokens only at whitespace,
+ * but this parser reads the block as intended.
+ */
 export const GLUED = "{";
 
 const TOKEN = /"[^"]*"|[#!].*|[{}]|(?:\$\{[^{}]*\}|[^\s{}"#!])+/g;
 
-/** The blocks of a keepalived.conf. A { may stand in the line after its keyword; a } too many is passed over. @throws Unreadable */
+/**
+ * Parses the blocks of a keepalived.conf. A `{` may be on the line after its keyword, and an extra `}` is ignored.
+ * @throws UnreadableFileError
+ */
 export function blocksIn(source: Source, notes: Notes): Block {
   const file = new Block("", { file: source.file, line: 1 });
   const open = [file];
@@ -30,7 +36,10 @@ export function blocksIn(source: Source, notes: Notes): Block {
   return file;
 }
 
-/** With the file's own `$NAME=value` filled in. One that has lines for several nodes (`@name`) is read as the first of them does. */
+/**
+ * Returns the lines with the file's own `$NAME=value` parameters substituted. A file with lines for several nodes
+ * (`@name`) is read as the first of them would read it.
+ */
 function linesInForce(source: Source, notes: Notes): Line[] {
   const defined = new Map<string, string>();
   let node: string | undefined;

@@ -19,7 +19,7 @@ export const keepalivedConfig: Format = {
   read: servicesIn,
 };
 
-/** The instances that hold one address in turn, the master first. */
+/** The VRRP instances that can hold one address, the master first. */
 type Router = readonly [Instance, ...Instance[]];
 
 function servicesIn(sources: readonly Source[], notes: Notes): Service[] {
@@ -48,7 +48,9 @@ function servicesIn(sources: readonly Source[], notes: Notes): Service[] {
   return [...services, ...pools];
 }
 
-/** By the address: half the world has virtual_router_id 51. */
+/**
+ * Whether two instances are peers. They are matched by address, because virtual_router_id 51 is used almost everywhere.
+ */
 function isPeer(one: Instance, other: Instance): boolean {
   const idOf = ({ block }: Instance) => block.get("virtual_router_id")?.text;
   if (one.file === other.file) return false;
@@ -57,7 +59,10 @@ function isPeer(one: Instance, other: Instance): boolean {
     : idOf(one) === idOf(other);
 }
 
-/** All addresses of the same nodes; the first, which is the slowest to move, gives the figures. */
+/**
+ * Builds one service for all addresses of the same nodes. The first, which is the slowest to move, determines the
+ * metrics.
+ */
 function clusterOf(routers: readonly [Router, ...Router[]], notes: Notes): Omit<Service, "name"> {
   const [router, ...others] = routers;
   const [{ block, advert, version, missed }] = router;

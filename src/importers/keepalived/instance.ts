@@ -11,17 +11,20 @@ export interface Instance {
   readonly file: Block;
   readonly block: Block;
   readonly addresses: readonly string[];
-  /** Undefined where a template was to fill it in: it decides less than one advertisement interval. */
+  /**
+   * Undefined if it is a template placeholder. That is tolerated because priority affects timing by less than one
+   * advertisement interval.
+   */
   readonly priority: Value<number> | undefined;
   readonly advert: Value<number>;
   readonly version: Value<number> | undefined;
   readonly missed: Value<number> | undefined;
   readonly startsAsMaster: boolean;
-  /** It takes the address from a living master of a lower priority. */
+  /** Whether it takes the address from a live master with a lower priority. */
   readonly preempts: boolean;
 }
 
-/** The first words of the lines in the blocks of that name. */
+/** Lists the first word of each line in the blocks with this name. */
 export const listIn = (block: Block, name: string): string[] =>
   block.all(name).flatMap(({ inside }) => inside.map(({ key }) => key));
 
@@ -47,7 +50,7 @@ export function instanceOf(block: Block, file: Block, notes: Notes): Instance {
   };
 }
 
-/** Lines that keepalived refuses or passes over. */
+/** Reports lines that keepalived rejects or ignores. */
 export function instanceFindings({ file, block, startsAsMaster }: Instance): Finding[] {
   const ignored = (
     { at }: Block,
@@ -107,7 +110,10 @@ export function instanceFindings({ file, block, startsAsMaster }: Instance): Fin
   );
 }
 
-/** What makes the nodes of one address drop each other's advertisements. Of a password 8 characters count, and none is kept. */
+/**
+ * Reports mismatches that make the peers of one address drop each other's advertisements. Only 8 characters of a
+ * password count, and none is stored.
+ */
 export function deafPeers([first, ...others]: readonly [Instance, ...Instance[]]): Finding[] {
   const sent = ({ file, block, version, advert }: Instance) => ({
     virtual_router_id: block.get("virtual_router_id")?.text,

@@ -6,13 +6,13 @@ import type { Notes } from "../description/notes.js";
 import type { Finding } from "../description/service.js";
 import { type Instance, listIn } from "./instance.js";
 
-/** A line of track_script, track_process or track_file. */
+/** One line of track_script, track_process or track_file. */
 interface Tracked {
   readonly line: Block;
   readonly kind: string;
-  /** keepalived looks for it among those that it has read so far. */
+  /** The definition, which keepalived looks for only among the lines already read. */
   readonly definition: Block | undefined;
-  /** 0: its failure gives the address up whatever the priorities are. */
+  /** With a weight of 0, a failure releases the address regardless of priorities. */
   readonly weight: number;
 }
 
@@ -25,7 +25,10 @@ const DEFINED_BY = {
 const groupOf = ({ file, block }: Instance): Block | undefined =>
   file.all("vrrp_sync_group").find((group) => listIn(group, "group").includes(block.text));
 
-/** The weight of a file counts as many times as the file says, which may be enough for anything. */
+/**
+ * Lists an instance's trackers. A tracked file's weight is multiplied by the file's content, so it is assumed to be
+ * large enough.
+ */
 function trackedBy(instance: Instance, notes: Notes): Tracked[] {
   return Object.entries(DEFINED_BY).flatMap(([kind, keys]) =>
     said(instance.block, groupOf(instance))
@@ -42,13 +45,17 @@ function trackedBy(instance: Instance, notes: Notes): Tracked[] {
   );
 }
 
-/** Its priority while all is well. */
+/** Returns an instance's priority while all its trackers succeed. */
 export const soundPriority = (instance: Instance, notes: Notes): number =>
   trackedBy(instance, notes)
     .filter(({ definition, weight }) => definition && weight > 0)
     .reduce((sum, { weight }) => sum + weight, instance.priority?.value ?? 100);
 
-/** Whether the address leaves a master whose service has died while its host lives, and why not. @param nodes the master first. */
+/**
+ * Determines whether the address leaves a master whose service has died while its host is up, with findings if it does
+ * not.
+ * @param nodes the instances, the master first.
+ */
 export function trackingOf(
   nodes: readonly [Instance, ...Instance[]],
   notes: Notes,

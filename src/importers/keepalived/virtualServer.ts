@@ -16,7 +16,10 @@ const hostsOf = (virtual: Block): string[] =>
 
 const checkerOf = ({ inside }: Block): Block | undefined => inside.find(({ key }) => /^[A-Z]+_(CHECK|GET)$/.test(key));
 
-/** The real servers behind the virtual servers of some files; those of several ports or nodes are one service. */
+/**
+ * Parses the real servers behind the virtual servers of some files. The same servers on several ports or nodes form one
+ * service.
+ */
 export function realServersIn(files: readonly Block[], notes: Notes): Service[] {
   const all = files.flatMap((file) => file.all("virtual_server")).filter((one) => serversOf(one).length > 0);
   const isWatch = (virtual: Block) => serversOf(virtual).length === 1 && virtual.get("real_server", "notify_down");
@@ -53,7 +56,7 @@ function poolOf(virtual: Block, notes: Notes): Service {
       nodes,
       detection: down && { value: { uniform }, why: "delay_loop, and connect_timeout of each retry", at },
       takeover: down && { value: "immediate", why: "the others serve already" },
-      // While any that is not checked is dead some requests fail, which counts as down.
+      // While any unchecked server is dead some requests fail, which counts as downtime.
       "service.need": down ? undefined : nodes,
     },
     domains: shared.domains,
@@ -63,7 +66,9 @@ function poolOf(virtual: Block, notes: Notes): Service {
   };
 }
 
-/** Seconds from the loss of a host until it is taken out. The defaults are those of keepalived.conf(5). */
+/**
+ * Returns the seconds from the loss of a host until its removal from the pool. Defaults are from keepalived.conf(5).
+ */
 function downAfter(server: Block, virtual: Block, notes: Notes): { least: number; most: number } | undefined {
   const checker = checkerOf(server);
   if (!checker) return undefined;

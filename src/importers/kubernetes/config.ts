@@ -13,7 +13,7 @@ import { hasPods, isOwned, type Workload, workloadsIn } from "./workloads.js";
 
 const GET = "kubectl get nodes,deploy,sts,ds,pdb,pvc,hpa -A -o json";
 
-/** What kubectl prints without -o. */
+/** Matches the table that kubectl prints without -o. */
 const TABLE = /^(NAMESPACE +)?NAME +(STATUS +ROLES|READY) .*\bAGE\b/m;
 
 export const kubernetesConfig: Format = {
@@ -54,7 +54,7 @@ function servicesIn(sources: readonly Source[], notes: Notes): Service[] {
 function requireObjects(source: Source): void {
   if (TABLE.test(source.text))
     throw new Unreadable(source, "is a table for people, without zones, sizes and settings", GET);
-  // A rendered chart may hold templates as text; these stand deeper.
+  // A rendered chart may contain templates as string values, but those are indented deeper.
   if (/^ {0,2}(\w+: *["']?)?\$‹(if_|include_|template_|Values_|Release_)/m.test(source.text))
     throw new Unreadable(source, "is a template of a Helm chart", "helm template CHART | hasim check -");
 }
@@ -72,7 +72,7 @@ function nothingServes(sources: readonly Source[], manifests: readonly Manifest[
   );
 }
 
-/** The workloads that users are served by; the others still take room. */
+/** Returns the workloads that serve users. The others still consume node resources. */
 function serving(workloads: readonly Workload[], manifests: readonly Manifest[], notes: Notes): Workload[] {
   const left = new Set<Manifest>();
   const tell = (those: readonly Manifest[], why: string) => {

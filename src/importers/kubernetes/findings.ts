@@ -7,7 +7,7 @@ import type { Placement } from "./placement.js";
 import { idleRuleOf } from "./rules.js";
 import type { Workload } from "./workloads.js";
 
-/** A workload, where it can be, and the service that was made of it. */
+/** A workload with its placement and the service built from it. */
 type Seen = Workload & Placement & { readonly service: Service };
 type Found = Finding | false | undefined;
 
@@ -24,7 +24,7 @@ export const findingsOf = (seen: Seen): Finding[] =>
     noBudget(seen),
   );
 
-/** The service with so many pods, each on a node of its own. */
+/** Builds a change to `count` pods, each on its own node. */
 function withPods({ nodes, zones }: Seen, count: number, need = 1): Change {
   const enough = Math.max(nodes.value, count, 2);
   const domains = inZones(dealtOut(enough, zones));
@@ -32,7 +32,7 @@ function withPods({ nodes, zones }: Seen, count: number, need = 1): Change {
   return { design: "placesPods", domains, fields: { nodes: enough, pods } };
 }
 
-/** Pods on one node are lost as one is. */
+/** Builds the effect of pods sharing one node, where they fail together like a single pod. */
 function ofSharing(seen: Seen): Effect {
   const { service, nodes, replicas } = seen;
   if (service.design === "standbysFollow")
@@ -200,7 +200,7 @@ function stuck({ name, at, service: { fields, othersServe } }: Seen): Found {
   };
 }
 
-/** Brokers of Kafka need not be its voters. */
+/** Reports an even number of voters. Kafka is skipped, because its brokers need not be its voters. */
 function evenVoters(seen: Seen): Finding[] {
   const { name, at, replicas, software } = seen;
   if (!software.votes || software.name.includes("kafka") || replicas.value === 1) return [];

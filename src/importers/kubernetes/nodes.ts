@@ -19,9 +19,12 @@ export interface Node {
   readonly at: Place;
   readonly labels: Tree;
   readonly zone: string | undefined;
-  /** Infinite where the file does not say. */
+  /** The resources available to pods; infinite if the file does not state them. */
   readonly room: Amounts;
-  /** Those that keep pods away for good; a node that is not ready now counts, as it is back in the long run. */
+  /**
+   * The taints that keep pods away permanently. A node that is not ready now still counts, because it returns in the
+   * long run.
+   */
   readonly taints: readonly Tree[];
   readonly isCordoned: boolean;
   readonly isControlPlane: boolean;
@@ -53,19 +56,19 @@ export function nodeOf({ name, metadata, spec, status }: Manifest, notes: Notes)
   };
 }
 
-/** The zone of each; none unless all name theirs. */
+/** Returns the zone of each node, or an empty list unless all have one. */
 export const zonesOf = (nodes: readonly Node[]): string[] =>
   nodes.every(({ zone }) => zone) ? nodes.map(({ zone }) => zone!) : [];
 
 export const areRented = (nodes: readonly Node[]): boolean => nodes.length > 0 && nodes.every((one) => one.isRented);
 
-/** The default of their version: it grew with 1.32. */
+/** Returns the default node-monitor-grace-period for the nodes' version. It was raised in Kubernetes 1.32. */
 export function gracePeriodOf([node]: readonly Node[]): Value<number> {
   const minor = Number(/^v?1\.(\d+)/.exec(node?.version.text ?? "")?.[1]);
   return { value: minor < 32 ? 40 : 50, why: "node-monitor-grace-period", written: (seconds) => `${seconds}s` };
 }
 
-/** Nodes of which nobody says what runs on them. */
+/** Builds the service fields for nodes whose workloads are unknown, assuming one pod per node. */
 export function bareNodes(
   nodes: Value<number>,
   gracePeriod = gracePeriodOf([]),
@@ -87,11 +90,11 @@ export function bareNodes(
   };
 }
 
-/** The scheduler spreads the pods of a service over zones where it can. */
+/** Returns the field for the scheduler's default of spreading a service's pods over zones where it can. */
 export const spreadOver = (zones: readonly string[]): Fields =>
   new Set(zones).size > 1 ? { "pods.spread": { value: "preferred", why: "as the scheduler does unless told" } } : {};
 
-/** A list of nodes by itself. */
+/** Builds the service for a node list without workloads. */
 export function workersOf(all: readonly Node[]): Service {
   const open = all.filter((one) => !one.isCordoned && !(one.isControlPlane && one.taints.length > 0));
   const workers = open.length > 0 ? open : all;
@@ -134,7 +137,10 @@ export function notReady(nodes: readonly Node[]): Finding | undefined {
   );
 }
 
-/** Pods go on without it, but none is moved; etcd is taken to run on its nodes. */
+/**
+ * Builds the control plane's service. Pods keep running without it, but none is rescheduled. etcd is assumed to run on
+ * its nodes.
+ */
 export function controlPlaneOf(all: readonly Node[]): Service | undefined {
   const nodes = all.filter(({ isControlPlane }) => isControlPlane);
   const at = nodes[0]?.at;

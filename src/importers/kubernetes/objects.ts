@@ -3,22 +3,25 @@ import { either, type Tree, treesOf } from "../../input/source/tree.js";
 import type { Notes } from "../description/notes.js";
 import { nameOf } from "../description/replicas.js";
 
-/** An object of the API. */
+/** A Kubernetes API object. */
 export interface Manifest {
   readonly kind: string;
   readonly name: string;
-  /** Left out where it is whichever the file is applied to. */
+  /** Absent if the object goes into whichever namespace the file is applied to. */
   readonly namespace: string | undefined;
   readonly metadata: Tree;
   readonly spec: Tree;
   readonly status: Tree;
 }
 
-/** `kubectl cluster-info dump` of 1.8 wrote keys with capitals, and neither `kind` nor `metadata`. */
+/**
+ * Looks up a key, also in capitalized form. `kubectl cluster-info dump` in 1.8 capitalized its keys and wrote neither
+ * `kind` nor `metadata`.
+ */
 export const field = (tree: Tree, key: string): Tree =>
   either(tree.get(key), tree.get(key[0]!.toUpperCase() + key.slice(1)));
 
-/** The objects of documents and lists; of one that stands twice the last counts. */
+/** Parses the objects of all documents and lists. The last of duplicate objects wins. */
 export function manifestsIn(sources: readonly Source[]): Manifest[] {
   const all = sources.flatMap(treesOf).flatMap((tree) => unlisted(tree, ""));
   return [...new Map(all.map((one) => [`${one.kind} ${one.namespace} ${one.name}`, one])).values()];
@@ -35,14 +38,14 @@ function unlisted(tree: Tree, ofList: string): Manifest[] {
   return kind === "" ? [] : [{ kind, name, namespace, metadata, spec: field(tree, "spec"), status }];
 }
 
-/** Those of a kind in the namespace of an object. */
+/** Lists the objects of a kind that are in the same namespace as a given object. */
 export const beside = ({ namespace }: Manifest, all: readonly Manifest[], kind: string): Manifest[] =>
   all.filter((one) => one.kind === kind && (!one.namespace || !namespace || one.namespace === namespace));
 
 export const hasLabels = (wanted: Tree, labels: Tree): boolean =>
   wanted.entries.every(({ key, text = "" }) => labels.get(key).text === text);
 
-/** An empty selector selects all, a missing one nothing. */
+/** Whether labels match a selector. An empty selector matches everything, and a missing one nothing. */
 export const selects = (selector: Tree, labels: Tree): boolean =>
   selector.exists &&
   hasLabels(selector.get("matchLabels"), labels) &&
@@ -67,7 +70,10 @@ export type Amounts = Readonly<Record<(typeof RESOURCES)[number], number>>;
 
 export const amounts = (of: (resource: keyof Amounts) => number): Amounts => ({ cpu: of("cpu"), memory: of("memory") });
 
-/** Cores or bytes: 250m, 2Gi, 129e6. One that cannot be read is left out, as all else can be told without it. */
+/**
+ * Parses a quantity such as 250m, 2Gi or 129e6 into cores or bytes. An invalid one is reported as an omission, because
+ * everything else can be analyzed without it.
+ */
 export function quantityOf({ key, text, at }: Tree, notes: Notes): number | undefined {
   if (text === undefined) return undefined;
   const [, number, unit] = /^\+?((?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d\d?)?)(m|k|Ki|[MGTPE]i?)?$/.exec(text) ?? [];

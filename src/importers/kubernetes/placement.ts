@@ -7,22 +7,25 @@ import { type Amounts, amounts, RESOURCES } from "./objects.js";
 import { ANY, confinedTo, fitting, type Rule, rulesOf, SLACK, takes } from "./rules.js";
 import type { Workload } from "./workloads.js";
 
-/** Where the pods of a workload can be. */
+/** Where the pods of a workload can be scheduled. */
 export interface Placement {
-  /** Of the listed nodes, those that take them. */
+  /** The listed nodes that accept the pods. */
   readonly pool: readonly Node[];
-  /** In the scenario, and the zone of each. */
+  /** The number of nodes in the scenario, and the zone of each. */
   readonly nodes: Value<number>;
   readonly zones: readonly string[];
   readonly perNode: Value<number>;
-  /** Pods for which the listed nodes have a place; infinite where none are listed. */
+  /** How many pods fit on the listed nodes; infinite if none are listed. */
   readonly places: number;
-  /** What all pods there ask more of than is left without the largest node. */
+  /** The resource of which all pods there request more than remains without the largest node. */
   readonly scarce: keyof Amounts | undefined;
   readonly rules: readonly Rule[];
 }
 
-/** The places of workloads that share these nodes. The pods of each are taken to lie on its nodes in proportion to their size. */
+/**
+ * Creates a function that computes the placement of each workload sharing these nodes. A workload's pods are assumed to
+ * be distributed over its nodes in proportion to their size.
+ */
 export function placing(workloads: readonly Workload[], all: readonly Node[]): (workload: Workload) => Placement {
   const pools = new Map(workloads.map((one) => [one, all.filter((node) => takes(node, one))]));
   const asked = new Map(all.map((node) => [node, amounts(() => 0)]));
@@ -62,7 +65,10 @@ export function placing(workloads: readonly Workload[], all: readonly Node[]): (
   };
 }
 
-/** Room for more than four times its share is never used, and would only slow the simulation. */
+/**
+ * Computes the pod limit per node. Room for more than four times a node's share is never used, and would only slow the
+ * simulation.
+ */
 function perNodeOf({ replicas, container }: Workload, nodes: number, fit: number, places: number): Value<number> {
   const share = Math.ceil(Math.min(replicas.value, places) / nodes);
   const ample = Math.min(replicas.value, 4 * share, 250);
@@ -76,11 +82,11 @@ function perNodeOf({ replicas, container }: Workload, nodes: number, fit: number
 
 type Nodes = Pick<Placement, "nodes" | "zones">;
 
-/** Is there one volume for all its pods? */
+/** Whether all the workload's pods use a single volume. */
 const hasOneVolume = ({ volume, replicas }: Workload): boolean =>
   Boolean(volume && (volume.isShared || replicas.value === 1));
 
-/** What ties all its pods to one node. */
+/** Finds what pins all the workload's pods to one node. */
 function tieOf(workload: Workload): Value<number> | undefined {
   const { pod, volume, manifest, at } = workload;
   if (manifest.kind === "Pod") return { value: 1, why: "a Pod that nothing makes anew", at };

@@ -5,11 +5,11 @@ import { type Node, ZONE_LABELS } from "./nodes.js";
 import { type Amounts, field, hasLabels, RESOURCES, selects } from "./objects.js";
 import { tolerates, type Workload } from "./workloads.js";
 
-/** What keeps the pods of a workload apart. */
+/** An anti-affinity rule or topology spread constraint that keeps a workload's pods apart. */
 export interface Rule {
   readonly at: Place;
   readonly isOfZones: boolean;
-  /** exclusive: never two together. */
+  /** "exclusive" means that no two pods may be together. */
   readonly force: "exclusive" | "required" | "preferred";
 }
 
@@ -53,13 +53,13 @@ export function takes(node: Node, { pod, requests }: Workload): boolean {
   );
 }
 
-/** Thousandths of a core do not add up exactly. */
+/** A tolerance for rounding, because millicores do not add up exactly in floating point. */
 export const SLACK = 1e-9;
 
 export const fitting = (requests: Amounts, room: Amounts): number =>
   Math.min(...RESOURCES.map((of) => (requests[of] > 0 ? Math.floor(room[of] / requests[of] + SLACK) : ANY)));
 
-/** The values of a label to which a pod is confined; none where it is not. */
+/** Lists the values of a node label to which a pod is confined; empty if it is unconstrained. */
 export function confinedTo(pod: Tree, keys: readonly string[]): string[] {
   const inTerms = termsOf(pod).map((term) =>
     term
@@ -74,7 +74,10 @@ export function confinedTo(pod: Tree, keys: readonly string[]): string[] {
   return [...new Set(named.flatMap(({ text }) => nameOf(text) ?? []))];
 }
 
-/** A selector that was meant for its own pods and misses them: of a spread, or one that names the labels of the workload instead. */
+/**
+ * Finds a selector that was meant for the workload's own pods but misses them: that of a spread constraint, or one that
+ * uses the workload's labels instead of the pods'.
+ */
 export function idleRuleOf({ pod, labels, manifest }: Workload): Tree | undefined {
   const apart = pod
     .get("affinity", "podAntiAffinity", REQUIRED)

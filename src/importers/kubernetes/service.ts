@@ -7,7 +7,7 @@ import { areRented, gracePeriodOf, spreadOver } from "./nodes.js";
 import type { Placement } from "./placement.js";
 import { tolerationOf, type Workload } from "./workloads.js";
 
-/** A workload on its nodes, as yet without findings. */
+/** Builds the service for a workload on its nodes, without findings. */
 export function serviceOf(workload: Workload, placement: Placement, notes: Notes): Service {
   const { name, at, manifest, replicas, most, software, volume } = workload;
   const { nodes, zones, pool } = placement;
@@ -39,7 +39,7 @@ export function serviceOf(workload: Workload, placement: Placement, notes: Notes
   };
 }
 
-/** Patroni promotes a standby long before Kubernetes moves a pod. */
+/** Models the workload as Patroni, which promotes a standby long before Kubernetes reschedules a pod. */
 function withPatroni(service: Service, replicas: Value<number>, zones: readonly string[]): Service {
   const why = "Patroni's defaults: asynchronous, ttl 30 s (those in force: patronictl show-config)";
   return {
@@ -91,7 +91,7 @@ const USUAL_TOLERATION = timeOf("tolerationSeconds of node.kubernetes.io/unreach
 function settingsOf(workload: Workload, { pool }: Placement, notes: Notes): Fields {
   const { pod, container } = workload;
   const bound = boundBy(workload);
-  // The API takes 0 for "not said".
+  // The API treats 0 as unset.
   const unlessZero = (value: Value<number> | undefined) => (value?.value ? value : undefined);
   return {
     workload: bound,
@@ -106,7 +106,7 @@ function settingsOf(workload: Workload, { pool }: Placement, notes: Notes): Fiel
   };
 }
 
-/** What keeps a pod of a lost node from starting elsewhere by itself. */
+/** Finds what prevents a pod on a lost node from restarting elsewhere automatically. */
 function boundBy(workload: Workload): Value<string> | undefined {
   const { manifest, volume, at } = workload;
   if (manifest.kind === "StatefulSet") return { value: "statefulset", why: "a StatefulSet", at };
@@ -116,10 +116,10 @@ function boundBy(workload: Workload): Value<string> | undefined {
   return { value: "statefulset", why: "a toleration without tolerationSeconds", at: toleration.at };
 }
 
-/** The platform's presets of a start. */
+/** The platform's preset range for pod startup, in seconds. */
 const START = { from: 5, to: 30 };
 
-/** No pod is ready before its containers are first asked. */
+/** Builds the startup time from the probes' initial delays, because no pod is ready before its first probe. */
 function startOf(pod: Tree, notes: Notes): Fields {
   const [delay] = pod
     .get("containers")

@@ -6,37 +6,37 @@ import type { Notes } from "../description/notes.js";
 import type { Value } from "../description/service.js";
 import { type Amounts, amounts, beside, field, type Manifest, quantityOf, selects } from "./objects.js";
 
-/** What keeps pods running, with all that other objects say of it. */
+/** A controller or pod that keeps pods running, combined with what other objects specify about it. */
 export interface Workload {
   readonly manifest: Manifest;
   readonly name: string;
   readonly at: Place;
-  /** The spec of its pods, their labels, and the container that does the work. */
+  /** The pod spec, the pod labels and the main container. */
   readonly pod: Tree;
   readonly labels: Tree;
   readonly container: Tree;
   readonly software: Software;
   readonly replicas: Value<number>;
-  /** Up to which it is autoscaled. */
+  /** The autoscaler's upper limit. */
   readonly most: number | undefined;
   readonly requests: Amounts;
   readonly budgets: readonly Budget[];
   readonly volume: Volume | undefined;
-  /** The node of each of its pods, where these are listed. */
+  /** The node of each pod, if the pods are listed. */
   readonly runsOn: readonly string[];
 }
 
-/** The pods that a drain has to leave. */
+/** A PodDisruptionBudget, as the number of pods that a drain must leave running. */
 interface Budget extends Value<number> {
   readonly at: Place;
 }
 
-/** One that only one node can have at a time. */
+/** A volume that only one node can mount at a time. */
 interface Volume {
   readonly at: Place;
-  /** All pods name the same claim, and the files say that it is for one node. */
+  /** Whether all pods use the same claim, and the files declare it single-node. */
   readonly isShared: boolean;
-  /** A disk of the node itself. */
+  /** Whether it is a disk of the node itself. */
   readonly isLocal: boolean;
 }
 
@@ -91,7 +91,9 @@ function nameAmong(all: readonly Manifest[], { name, namespace, kind }: Manifest
     .join("/");
 }
 
-/** An autoscaler overrules `replicas`; failures may come when it has the fewest. */
+/**
+ * Parses the replica count. An autoscaler overrides `replicas`; its minimum is used, because failures may occur then.
+ */
 function scaleOf(manifest: Manifest, all: readonly Manifest[], notes: Notes): Pick<Workload, "replicas" | "most"> {
   const stated = notes.count(manifest.spec.get("replicas"));
   const scaler = beside(manifest, all, "HorizontalPodAutoscaler").find(({ spec }) =>
@@ -106,7 +108,10 @@ function scaleOf(manifest: Manifest, all: readonly Manifest[], notes: Notes): Pi
   };
 }
 
-/** A limit is the request where there is none; init containers run one by one before the others, unless they stay. */
+/**
+ * Sums a pod's resource requests. A limit serves as the request where there is none. Init containers run one at a time
+ * before the others, unless they are sidecars.
+ */
 function requestsOf(pod: Tree, notes: Notes): Amounts {
   const first = pod.get("initContainers").items;
   const staying = [
@@ -121,7 +126,7 @@ function requestsOf(pod: Tree, notes: Notes): Amounts {
   });
 }
 
-/** The pods of other workloads that a budget counts too. */
+/** Counts the pods of other workloads that a budget also selects. */
 function othersIn(budget: Manifest, one: Manifest, own: readonly Manifest[], all: readonly Manifest[], notes: Notes) {
   const others = own.filter((other) => other !== one && other.namespace === one.namespace);
   const counted = others.filter((other) =>
@@ -130,7 +135,7 @@ function othersIn(budget: Manifest, one: Manifest, own: readonly Manifest[], all
   return sumBy(counted, (other) => scaleOf(other, all, notes).replicas.value);
 }
 
-/** Percentages of either kind are rounded up. */
+/** Parses a disruption budget. Percentages round up for both `minAvailable` and `maxUnavailable`. */
 function budgetOf({ spec }: Manifest, replicas: number, others: number, notes: Notes): Budget[] {
   const limit = either(spec.get("minAvailable"), spec.get("maxUnavailable"));
   const percent = /^(\d+)%$/.exec(limit.text ?? "")?.[1];
@@ -152,7 +157,7 @@ function volumeOf(manifest: Manifest, pod: Tree, all: readonly Manifest[]): Volu
     const name = volume.get("persistentVolumeClaim", "claimName");
     const claim = claims.find((one) => one.name === name.text);
     if (claim) return claimed(claim.spec, name.at, true);
-    // Several pods that name a claim which is not in the files would not run unless it were for many.
+    // Several pods that use a claim missing from the files could not run unless it were multi-node.
     const isAlone = (manifest.spec.get("replicas").text ?? "1") === "1";
     const isDisk = name.exists || DISKS.some((key) => volume.get(key).exists);
     return isAlone && isDisk ? [{ at: volume.at, isShared: false, isLocal: false }] : [];
@@ -168,6 +173,6 @@ export function tolerates(toleration: Tree, key = "", effect = "", value = ""): 
   return isMeant && ["", effect].includes(own("effect"));
 }
 
-/** What says how long its pods stay on a node that is lost. */
+/** Finds the toleration that sets how long a workload's pods stay on an unreachable node. */
 export const tolerationOf = ({ pod }: Workload): Tree | undefined =>
   pod.get("tolerations").items.find((one) => tolerates(one, "node.kubernetes.io/unreachable", "NoExecute"));

@@ -29,11 +29,16 @@ export const mongodbConfig: Format = {
     }),
 };
 
-/** Of the shell's JavaScript: comments, texts, `NumberLong(1)` and the like, words, and the signs of JSON. */
+/**
+ * Tokens of the shell's JavaScript: comments, strings, wrappers such as `NumberLong(1)`, words and JSON punctuation.
+ */
 const TOKEN =
   /\/\/.*|\/\*[\s\S]*?\*\/|"(?:[^"\\\n]|\\.)*"|'[^'\n]*'|`[^`\n]*`|\b[A-Z]\w*\([^()\n]*\)|[\w$‹›.-]+|\+|[{}[\],:\n]/g;
 
-/** The objects that have `members`, wherever they stand among prompts and statements, each as JSON on its own lines. */
+/**
+ * Extracts the objects that have `members` from among prompts and statements, converting each to JSON with its line
+ * numbers intact.
+ */
 function documentsIn(source: Source): Tree[] {
   requireRendered(source);
   const { file, text } = source;
@@ -50,12 +55,12 @@ function documentsIn(source: Source): Tree[] {
       depth += token === "{" ? 1 : token === "}" ? -1 : 0;
       if (depth === 0) break;
     }
-    // Texts that a script adds up are one.
+    // Join strings that the script concatenates.
     return treesOf({ file, text: json.replaceAll('""+""', "") });
   });
 }
 
-/** The members that a script adds by their address. What else it does to the set is left out. */
+/** Parses the members that a script adds by address. Its other changes to the replica set are reported as omissions. */
 function addedIn(lines: readonly Line[], notes: Notes): Tree[] {
   return lines.flatMap(({ text, at }) => {
     if (/\brs\.(remove\(|add(Arb)?\(\s*[^\s"'])|\.(members\[\d+\]|settings)[\w.]*\s*=[^=]/.test(text))
@@ -79,7 +84,7 @@ function inJson(token: string): string {
   return JSON.stringify(token.replace(/^[A-Z]\w*\((.*)\)$/, "$1").replace(/^["'`]|["'`]$/g, ""));
 }
 
-/** Extended JSON wraps numbers. */
+/** Looks up a number, unwrapping Extended JSON forms such as `$numberLong`. */
 const numberAt = (tree: Tree, ...path: string[]) => {
   const found = tree.get(...path);
   return {

@@ -11,7 +11,10 @@ import type { Column, Columns, Table } from "./table.js";
 const LOOKED_AT = 20;
 const MOST_COLUMNS = 200;
 
-/** By their names, by what they hold where there are none, and as the person says. @throws Unreadable */
+/**
+ * Assigns roles to a table's columns: by header name, by content if there is no header, and by the user's choices.
+ * @throws UnreadableFileError
+ */
 export function columnsOf(table: Table, chosen: Choices["columns"]): Columns & { readonly isInferred?: boolean } {
   const width = table.names.length || table.rows.reduce((most, { cells }) => Math.max(most, cells.length), 0);
   const all = Array.from({ length: Math.min(width, MOST_COLUMNS) }, (_, index) => columnAt(table, index));
@@ -49,7 +52,7 @@ function kindOf(cell: string): Column["holds"] {
 }
 
 function byName(all: readonly Column[]): Columns {
-  // Of `created_at` and `service.created_at` the entry's own.
+  // Prefer the entry's own `created_at` to `service.created_at`.
   const nearFirst = all.toSorted((a, b) => a.name.split(".").length - b.name.split(".").length);
   const named = (names: readonly RegExp[]) => [
     ...new Set(names.flatMap((name) => nearFirst.filter(({ words }) => name.test(words)))),
@@ -63,7 +66,7 @@ function byName(all: readonly Column[]): Columns {
   const mayBeTime = (one: Column) => !length.includes(one) && !/\b(estimated|expected|id|number)\b/.test(one.words);
   const end = named(NAMES.end).filter((one) => mayBeTime(one) && (isTime(one) || !one.holds));
   const start = named(NAMES.start).filter((one) => mayBeTime(one) && isTime(one) && !end.includes(one));
-  // With `downtime_end` goes `downtime_start`, rather than `started_at`.
+  // Pair `downtime_end` with `downtime_start` rather than `started_at`.
   const isPartner = ({ words }: Column) => Number(words.replace("start", "end") === end[0]?.words);
   start.sort((a, b) => isPartner(b) - isPartner(a));
   const { service, state, impact, planned, cause } = NAMES;
@@ -79,13 +82,13 @@ function byName(all: readonly Column[]): Columns {
   };
 }
 
-/** Names of lengths that mean a time of day where they head one. */
+/** Whether a header that usually names a duration means a time of day when its cells hold one. */
 const isMomentName = ({ words }: Column, hasUpTime: boolean): boolean =>
   /^re\w+ time$/.test(words) || (hasUpTime && /^(down time|time down)$/.test(words));
 
 function byContent(all: readonly Column[], { rows }: Table): Partial<Columns> {
   const holding = (kind: Column["holds"]) => all.filter(({ holds }) => holds === kind);
-  // Five digits are rather the number of an entry than a spreadsheet's day.
+  // A five-digit number is more likely an entry id than a spreadsheet serial date.
   const days = holding("day").filter(({ index }) => !rows.some(({ cells }) => /^\d{5}$/.test(cells[index] ?? "")));
   const clocks = holding("clock");
   const hasClock = rows.some(({ cells }) => cells[days[0]?.index ?? 0]?.includes(":"));

@@ -7,10 +7,10 @@ const OF_A_LIST =
 const PROMETHEUS = /"(resultType|errorType)"\s*:|"values"\s*:\s*\[\s*\[\s*1\d{9}/;
 const DATE =
   /(?<![\d.])(\d{4}([/.-])\d\d?\2\d\d?|\d\d?([/.-])\d\d?\3\d{4}|\d\d?\/\d\d?\/\d\d|1\d{9}|\d[ -][a-z]{3,9}[ -]\d{4})(?![\d.])|[a-z]{3} \d\d?, \d{4}/i;
-/** A comment or a setting, whatever dates it holds. */
+/** Matches a comment or a setting, even if it contains dates. */
 const NO_ROW = /^\s*(#|$|["'{ -]*[a-z][\w.-]*["']?\s*[:=])/i;
 
-/** A history describes no cluster: it is known only to say where it belongs. */
+/** Recognizes an outage history only to tell the user which commands take it, since it describes no cluster. */
 export const outageHistory: Format = {
   name: "outage history",
   files: "Statuspage, Upptime, Prometheus, lists and tables of incidents",

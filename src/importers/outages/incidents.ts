@@ -9,7 +9,7 @@ import { rateSeverity } from "./severity.js";
 import type { Column, Columns, Row, Table } from "./table.js";
 import { cellOf, Times } from "./times.js";
 
-/** A row that has a beginning. */
+/** A row that has a start time. */
 interface Entry extends Incident {
   readonly row: Row;
   readonly hasEnd: boolean;
@@ -18,7 +18,10 @@ interface Entry extends Incident {
 const says = (row: Row, columns: readonly Column[], what: RegExp): boolean =>
   columns.some((column) => what.test(cellOf(row, column)));
 
-/** What the rows of a table tell: an outage each, or changes between up and down. @throws Unreadable */
+/**
+ * Converts a table to an outage history. Its rows are either one outage each, or changes between up and down.
+ * @throws UnreadableFileError
+ */
 export function historyOf(table: Table, columns: Columns, choices: Choices, problems: Problem[]): History {
   const times = new Times(table, columns, problems, choices);
   const status = columns.state.filter(({ words }) => !words.endsWith("type"));
@@ -47,7 +50,8 @@ export function historyOf(table: Table, columns: Columns, choices: Choices, prob
     { why: "with a state that is neither up nor down", rows: stateless.map(({ row }) => row) },
   ];
   if (problems.length === 0 && !choices.skipIncomplete) {
-    // A row of one cell is a heading or a remark. A few incidents may be open at once; where most are, their ends were not recorded.
+    // A row with one cell is a heading or a remark. A few incidents may be open at once, but if most are, their ends
+    // were not recorded.
     const incomplete = undated.filter(({ cells }) => cells.filter(Boolean).length > 1);
     const open = isLog ? [] : rowsThat(({ isOpen }) => isOpen);
     requireMostRows(table, all.length + incomplete.length, [
@@ -56,7 +60,7 @@ export function historyOf(table: Table, columns: Columns, choices: Choices, prob
       { why: "that never end", rows: open.length > MAX_OPEN ? open : [] },
     ]);
   }
-  // A log of changes alternates between up and down; one of checks repeats "up".
+  // A log of state changes alternates between up and down; a log of checks repeats "up".
   const isPolled =
     isLog && all.filter(isUp).length > Math.max(MIN_CHECKS, 3 * entries.length) && !all.some(({ hasEnd }) => hasEnd);
   const paused = all.filter(({ row }) => says(row, columns.state, /^paused$/i));
@@ -88,7 +92,7 @@ export function historyOf(table: Table, columns: Columns, choices: Choices, prob
   };
 }
 
-/** Rows that give no outage, and the reason. */
+/** Rows that yield no outage, and the reason. */
 interface Skipped {
   readonly why: string;
   readonly rows: readonly Row[];
@@ -98,7 +102,10 @@ const MAX_OPEN = 10;
 const MIN_CHECKS = 20;
 const TOTAL_ROW = /^((grand |sub)?totals?|summe?|gesamt)\b.{0,10}$/i;
 
-/** @throws Unreadable where more than half of the rows are unusable: the rest would pass for the whole history. */
+/**
+ * Rejects a table in which more than half of the rows are unusable, because the rest would pass for the whole history.
+ * @throws UnreadableFileError
+ */
 function requireMostRows(table: Table, total: number, skipped: readonly Skipped[]): void {
   const groups = skipped.filter(({ rows }) => rows.length > 0);
   const failed = groups.reduce((sum, { rows }) => sum + rows.length, 0);
@@ -111,7 +118,7 @@ function requireMostRows(table: Table, total: number, skipped: readonly Skipped[
   );
 }
 
-/** A log of checks covers the time from its first check to its last, and no more. */
+/** Returns the edges of a log of checks, which covers only the time from its first check to its last. */
 function locateEdges(checks: readonly Entry[]): Truncation[] {
   const { from, to } = around(checks);
   const reason = "is a log of checks";
@@ -162,20 +169,23 @@ function entryOf(row: Row, columns: Columns, times: Times, { severities }: Choic
   };
 }
 
-/** Which entries tell of a time without outage. The Failure Trace Archive gives them the type 1. */
+/**
+ * Creates a predicate for entries that record uptime rather than an outage. The Failure Trace Archive gives them type
+ * 1.
+ */
 function upAmong(all: readonly Entry[], { names }: Table, { state }: Columns): (entry: Entry) => boolean {
   if (["event type", "event start time"].every((name) => names.map(wordsOfName).includes(name)))
     return ({ row }) => says(row, state, /^1$/);
   const down = all.filter(({ row }) => says(row, state, DOWN));
-  // A status of "restored" beside a type of "outage" is no change of state: up and down must share a column.
+  // A status of "restored" beside a type of "outage" is not a state change: up and down must be in the same column.
   const toggles = state.filter((column) => down.some(({ row }) => says(row, [column], DOWN)));
   const up = all.filter(({ row }) => says(row, toggles, UP));
-  // In a list of outages "up" says that one is over, and only those that are not say "down".
+  // In a list of outages, "up" marks a finished outage, and only ongoing ones say "down".
   const isList = up.length > down.length + 1 && up.every(({ hasEnd }) => hasEnd) && !down.some(({ hasEnd }) => hasEnd);
   return ({ row }) => !isList && says(row, toggles, UP);
 }
 
-/** Of a log of checks or changes: from the first "down" of a service to its next "up". */
+/** Converts a log of checks or state changes to outages, each from a service's first "down" to its next "up". */
 function untilUp(all: readonly Entry[], isUp: (entry: Entry) => boolean, { state }: Columns): Entry[] {
   const over: Entry[] = [];
   const down = new Map<string, Entry>();
@@ -191,14 +201,20 @@ function untilUp(all: readonly Entry[], isUp: (entry: Entry) => boolean, { state
   return [...over, ...down.values()];
 }
 
-/** The newest entry may have no end yet; of an earlier one that does not say so it was forgotten. */
+/**
+ * Marks the newest entry as open if it has no end yet. For an earlier entry not marked open, the end was simply not
+ * recorded.
+ */
 function withLastOpen(entries: readonly Entry[], { state, end, length }: Columns): Entry[] {
   const last = around(entries).to;
   const isBlank = (row: Row) => !says(row, state, CLOSED) && !says(row, [...end, ...length], /\?|unknown/i);
   return entries.map((one) => (!one.hasEnd && one.from === last && isBlank(one.row) ? { ...one, isOpen: true } : one));
 }
 
-/** Outages of which only the day is known do not all begin at midnight: each follows the last of its day, a second apart. */
+/**
+ * Places outages that have only a date one after another within their day, a second apart, so that they do not all
+ * start at midnight.
+ */
 function oneAfterAnother(entries: readonly Entry[], isFleet: boolean): Incident[] {
   const taken = new Map<string, number>();
   return entries.map((entry) => {

@@ -4,18 +4,19 @@ import { DOWN, NAMES, UP } from "./names.js";
 import { parseSeverity } from "./severity.js";
 import type { Column, Columns, Row } from "./table.js";
 
-/** Names of times that are neither the start nor the end of an outage. */
+/** Matches the names of times that are neither the start nor the end of an outage. */
 const OTHER_TIME =
   /\b(updat|modif|chang|edit|ack|notif|respon|assign|escalat|post|publish|review|rca\b|follow|deadline|export|due|next|last|expir|estimat|expect|eta\b|id\b|number)/;
-/** Rows sampled to check that one column lies before another. */
+/** The number of rows sampled to check that one column's times precede another's. */
 const SAMPLE_SIZE = 200;
 
 const cellsIn = (rows: readonly Row[], { index }: Column): string[] =>
   rows.map(({ cells }) => cells[index] ?? "").filter(Boolean);
 
 /**
- * Finds the start, end and duration by the cells' contents where the header does not name them, as in an unknown language. It
- * returns nothing unless only one reading fits: two timestamps in a consistent order, a day with two times, or one time and one duration.
+ * Infers the start, end and duration columns from their contents when the header does not name them, as in an unknown
+ * language. Returns nothing unless exactly one interpretation fits: two timestamps in a consistent order, a date with
+ * two times, or one time and one duration.
  * @param named the columns already found by name or given by the user.
  */
 export function inferColumns(all: readonly Column[], named: Columns, rows: readonly Row[]): Partial<Columns> {
@@ -30,7 +31,7 @@ export function inferColumns(all: readonly Column[], named: Columns, rows: reado
   const isFree = (column: Column): boolean =>
     !OTHER_TIME.test(column.words) &&
     ![...named.end, ...named.length].some(({ index }) => index === column.index) &&
-    // Five digits are more likely a ticket number than a spreadsheet's day.
+    // A five-digit number is more likely a ticket number than a spreadsheet serial date.
     !cellsIn(rows, column).some((cell) => /^\d{5}$/.test(cell));
   const free = all.filter(isFree);
   const lengths = free.filter(({ holds, unit }) => holds === "length" || (holds === "number" && unit !== undefined));
@@ -54,13 +55,16 @@ export function inferColumns(all: readonly Column[], named: Columns, rows: reado
 
 export const isTime = ({ holds }: Column): boolean => holds === "day" || holds === "clock";
 
-/** True of `created` beside `started`; false of a name that only says "date" or "time". */
+/** Whether a header clearly names a start, like `created` or `started`, and does not just say "date" or "time". */
 const isNamedStart = ({ words }: Column): boolean => NAMES.start.slice(0, -1).some((name) => name.test(words));
 
 const isStateColumn = (cells: readonly string[]): boolean =>
   cells.some((cell) => UP.test(cell)) && cells.some((cell) => DOWN.test(cell));
 
-/** Splits the time columns into a start and perhaps an end; undefined where there are too many, or their order varies. */
+/**
+ * Splits the time columns into a start and possibly an end. Returns undefined if there are too many, or their order
+ * varies.
+ */
 function pairTimes(columns: readonly Column[], rows: readonly Row[]): Pick<Columns, "start" | "end"> | undefined {
   const days = columns.filter(({ holds }) => holds === "day");
   const hasClock = days.some((column) => cellsIn(rows, column).some((cell) => cell.includes(":")));
@@ -69,13 +73,15 @@ function pairTimes(columns: readonly Column[], rows: readonly Row[]): Pick<Colum
   const start = [...days.slice(0, 1), ...clocks.slice(0, 1)];
   const end = [...days.slice(1), ...clocks.slice(1)];
   if (end.length === 0) return { start, end };
-  // An end without a day lies before its start whenever an outage passes midnight.
+  // An end without a date precedes its start whenever an outage spans midnight.
   if (days.length === 1) return shareInOrder(start, end, rows) >= 0.5 ? { start, end } : undefined;
   if (shareInOrder(start, end, rows) >= 0.9) return { start, end };
   return shareInOrder(end, start, rows) >= 0.9 ? { start: end, end: start } : undefined;
 }
 
-/** Of the rows in which the two times differ, the share in which `first` is earlier, under the date order that fits best. */
+/**
+ * Returns the fraction of rows with differing times in which `first` is earlier, under the date order that fits best.
+ */
 function shareInOrder(first: readonly Column[], second: readonly Column[], rows: readonly Row[]): number {
   const shares = DATE_ORDERS.map((order) => {
     const gaps = rows.slice(0, SAMPLE_SIZE).flatMap(({ cells }) => {

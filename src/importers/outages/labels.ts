@@ -30,12 +30,12 @@ export function cleanCell(cell: string): string {
 
 const MAX_LISTED = 8;
 
-/** Joins labels for a message, each once, and cuts a long list short. */
+/** Joins distinct labels for a message, truncating a long list. */
 export function listLabels(labels: Iterable<string>): string {
   const distinct = [...new Set(labels)];
   return distinct.slice(0, MAX_LISTED).join(", ") + (distinct.length > MAX_LISTED ? "…" : "");
 }
 
-/** Tells a label from free text, which may hold anything and is never printed. */
+/** Distinguishes a label from free text, which may contain anything and is never printed. */
 export const isShortLabel = (text: string): boolean =>
   text.length <= 20 && /^[\p{L}\p{N}]+(?:[ _-]+[\p{L}\p{N}]+){0,2}$/u.test(text);

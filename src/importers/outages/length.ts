@@ -9,12 +9,15 @@ const UNITS: readonly (readonly [RegExp, number])[] = [
   [/\bdays\b/, DAY],
 ];
 
-/** The seconds of the unit that the words of a header name: "duration in mins". */
+/** Returns the seconds in the unit that a header names, as in "duration in mins". */
 export const unitIn = (words: string): number | undefined => UNITS.find(([name]) => name.test(words))?.[1];
 
 export const isBareNumber = (text: string): boolean => /^\d[\d.,]*(e[+-]?\d+)?$/i.test(text);
 
-/** Seconds of `15 hrs, 38 mins`, `~2h`, `1 day, 2:03:04`, `1:30` or a number of `unit`; undefined where it is no length. */
+/**
+ * Parses `15 hrs, 38 mins`, `~2h`, `1 day, 2:03:04`, `1:30` or a bare number of `unit` into seconds. Returns undefined
+ * for any other text.
+ */
 export function lengthOf(written: string, unit?: number): number | undefined {
   const text = written
     .toLowerCase()
@@ -39,7 +42,10 @@ export function lengthOf(written: string, unit?: number): number | undefined {
   return "value" in read ? read.value : undefined;
 }
 
-/** Of `14:05-14:50` or `3 May 2024 14:05 to 14:50` both ends; any other cell as it is. What follows seconds with a dash is a zone. */
+/**
+ * Splits a range such as `14:05-14:50` or `3 May 2024 14:05 to 14:50` into its ends, and returns any other cell whole.
+ * A dash after seconds starts a UTC offset.
+ */
 export function endsOf(cell: string): [string, string?] {
   const [, from, to] =
     /^(.{0,60}\d:\d\d.{0,8}?)(?: (?:-|to|bis) | ?[–—→] ?|(?<![:T]\d\d:\d\d|\.\d+| )-)(.{0,30}\d:\d\d.*)$/.exec(cell) ??

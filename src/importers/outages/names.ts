@@ -1,4 +1,4 @@
-/** A header as small words: `Start Time (UTC)` and `startTimeUTC` are "start time utc". */
+/** Converts a header to lowercase words: `Start Time (UTC)` and `startTimeUTC` become "start time utc". */
 export const wordsOfName = (name: string): string =>
   name
     .normalize("NFD")
@@ -8,11 +8,11 @@ export const wordsOfName = (name: string): string =>
     .replace(/[^\p{L}\d]+/gu, " ")
     .trim();
 
-/** The end of what is closed, where no column is called so: PagerDuty has no other. */
+/** The header that serves as the end of a closed incident if no column is named so. PagerDuty exports have no other. */
 export const LAST_CHANGE = /^last status change (on|at)$/;
 export const OF_A_FLEET = /^(node|host|server|machine|device|instance|asset|equipment) ?(id|name|num)?$/;
 
-/** What columns are called; the likelier names come first. */
+/** Header patterns for each column role, the likeliest first. */
 export const NAMES = {
   start: [
     /^scheduled for$/,
@@ -52,7 +52,7 @@ export const NAMES = {
   ],
 } as const;
 
-/** What cells say. */
+/** Matches a status cell that means up. */
 export const UP =
   /^(up|on[ -]?line|ok|operational|available|healthy|(re)?connected|restored|recovered|started|paused|resumed)\.?$/i;
 export const DOWN =
@@ -66,5 +66,5 @@ export const PLANNED =
 export const YES = /^(y|yes|t|true|1|x|✓|✔|j|ja|wahr|oui|vrai|s[ií]|sim|planned|scheduled|maintenance|geplant)\.?$/i;
 export const NO = /^(|-|n|no|f|false|0|nein|falsch|non|faux|não|nee|un(planned|scheduled)|ungeplant)\.?$/i;
 
-/** Does a cell try to tell a time? Programs write the year 0 or 1 for none, and people a sum below. */
+/** Whether a cell is meant to hold a time. Programs write year 0 or 1 for "none", and people add a total below. */
 export const isTold = (cell: string): boolean => /\d/.test(cell) && !/^(000[01]-|total|sum)/i.test(cell);

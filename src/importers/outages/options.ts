@@ -14,20 +14,23 @@ import { IMPACTS, type Impact } from "./history.js";
 import { normalizeLabel } from "./labels.js";
 import { parseThreshold } from "./severity.js";
 
-/** What a history cannot say itself, and what of it counts; each is a flag of `hasim fit`. */
+/**
+ * Options for reading an outage history: what the file cannot state, and which entries count. Each is a flag of
+ * `hasim fit`.
+ */
 export interface HistoryOptions {
-  /** The first and the last day on which it was kept: "2024-01-01". */
+  /** The first day that the history covers, such as "2024-01-01". `until` is the last. */
   readonly since?: string;
   readonly until?: string;
-  /** Only this one of its services. */
+  /** Counts only this service. */
   readonly service?: string;
-  /** How 01/02/2024 is meant. */
+  /** The order of day and month in a date such as 01/02/2024. */
   readonly dates?: DateOrder;
-  /** Which column is what, by name or number: "start=Seen,minutes=3". */
+  /** Assigns roles to columns, by name or number: "start=Seen,minutes=3". */
   readonly columns?: string;
-  /** The least that counts; "minor" unless told. */
+  /** The lowest impact that counts. Default: "minor". */
   readonly impact?: Impact;
-  /** Planned work counts as an outage. */
+  /** Counts planned maintenance as an outage. */
   readonly planned?: boolean;
   /** Maps the file's own severity labels to impact levels: "red=critical,amber=minor". */
   readonly severities?: string;
@@ -57,18 +60,18 @@ export const ROLES = [
   "planned",
 ];
 
-/** The same, read. */
+/** `OutageHistoryOptions` after parsing and validation. */
 export interface Choices extends Omit<HistoryOptions, "since" | "until" | "columns" | "severities"> {
   readonly since: number | undefined;
   readonly until: number | undefined;
-  /** By role. */
+  /** The column name or number for each role. */
   readonly columns: ReadonlyMap<string, string>;
-  /** By normalized label. */
+  /** The impact level for each normalized label. */
   readonly severities: ReadonlyMap<string, Impact>;
   readonly zone: TimeZone;
 }
 
-/** Adds to the problems what is wrong with them. */
+/** Parses history options, adding any errors to `problems`. */
 export function choicesOf(options: HistoryOptions, zone: TimeZone, problems: Problem[]): Choices {
   const wrong = (key: keyof HistoryOptions, message: string, suggestion?: string): undefined =>
     void problems.push({ file: `--${key}`, path: "", message: `${quote(options[key])} ${message}`, suggestion });

@@ -13,13 +13,16 @@ import { tablesOfRecords } from "./records.js";
 import { type Columns, type Table, tablesIn } from "./table.js";
 import { isUpptime, upptimeHistory } from "./upptime.js";
 
-/** How JSON begins, and a list in YAML. */
+/** Matches the start of JSON or of a YAML list. */
 const RECORDS = /^\s*(?:(?:#.*|\/\/.*|---)\n\s*)*(?:\{|\[\s*[{\]]|(?:\w+: *\n\s*)?- \w+: )/;
 
-/** Where one response of Prometheus follows another without a line break, as after `curl … >> file`. */
+/** Matches where one Prometheus response follows another without a line break, as after `curl … >> file`. */
 const JOINED_RESPONSES = /(?<=\})(?=\{"status":)/g;
 
-/** The history in a file; cells that cannot be read are added to the problems. @throws Unreadable */
+/**
+ * Parses the outage history in a file. Unreadable cells are added to `problems`.
+ * @throws UnreadableFileError
+ */
 export function readHistory(source: Source, choices: Choices, problems: Problem[]): History {
   const { file, text } = source;
   if (text.trim() === "") throw new Unreadable(source, "is empty");
@@ -63,7 +66,9 @@ const isWithoutEntries = ({ rows, names, kind }: Table): boolean =>
   rows.length === 0 &&
   (kind === "a list" || names.some((name) => NAMES.start.some((one) => one.test(wordsOfName(name)))));
 
-/** 1 for a table with starts, 2 with ends too; a little less where its header does not name them. */
+/**
+ * Scores a table: 1 if it has start times, 2 if it also has ends, and slightly less if its header does not name them.
+ */
 function worthOf(table: Table): number {
   const { start, end, length, isInferred } = columnsOf(table, new Map());
   return start.length === 0 ? 0 : 1 + Math.sign(end.length + length.length) - (isInferred ? 0.25 : 0);

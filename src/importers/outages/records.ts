@@ -13,14 +13,17 @@ const HAS_MORE = /^(more|hasmore|hasnext(page)?|truncated|next(page|cursor|paget
 
 const isRecord = ({ entries }: Tree): boolean => entries.length > 0;
 
-/** The lists in JSON or YAML as tables; where some are called incidents or the like, those alone and as one. */
+/**
+ * Converts the lists in JSON or YAML documents to tables. If some are named "incidents" or similar, only those are
+ * used, as one table.
+ */
 export function tablesOfRecords(file: string, documents: readonly Tree[]): Table[] {
   const lists = documents.flatMap((document) => listsIn(document, DEEPEST));
   const named = lists.filter(({ key }) => key === "" || OF_OUTAGES.test(key));
   const meant = named.flatMap(({ key, items }) =>
     items.filter(isRecord).map((item) => ({ item, isPlanned: /maintenance/i.test(key) })),
   );
-  // Else a record on each line, any list, or records by their names.
+  // Otherwise try one record per line, any list, or a mapping of records.
   const others = [documents, ...lists.map(({ items }) => items), documents[0]?.entries ?? []]
     .map((items) => items.filter(isRecord).map((item) => ({ item, isPlanned: false })))
     .filter(({ length }) => length > 0);
@@ -38,7 +41,7 @@ function tableOf(
   records: readonly { item: Tree; isPlanned: boolean }[],
   documents: readonly Tree[],
 ): Table {
-  // `Service` in one record and `service` in the next are one column.
+  // `ImportedService` in one record and `service` in the next are one column.
   const spellings = new Map<string, string>();
   const unify = (name: string): string => {
     const key = name.toLowerCase();
@@ -69,7 +72,7 @@ function tableOf(
 
 /** Detects that a list is one page of a longer one: by a total, by a pointer to the next page, or by Statuspage's page size. */
 function findPage(documents: readonly Tree[], count: number, isStatuspage: boolean): Table["page"] {
-  // Of several pages in one file, the last says whether more follow.
+  // If a file holds several pages, the last says whether more follow.
   const root = documents.at(-1);
   const isEnvelope = root?.entries.some(({ items }) => items.some(isRecord)) && documents.length < count;
   const fields = (isEnvelope ? root!.entries : []).flatMap((entry) =>
@@ -87,7 +90,7 @@ function findPage(documents: readonly Tree[], count: number, isStatuspage: boole
   return undefined;
 }
 
-/** By their dotted paths. A list is the names in it, one a line. */
+/** Flattens a record into dotted paths and values. A list becomes the names in it, one per line. */
 function fieldsOf(tree: Tree, path: string, depth: number): [string, string][] {
   if (isRecord(tree))
     return depth === 1 ? [] : tree.entries.flatMap((entry) => fieldsOf(entry, `${path}.${entry.key}`, depth - 1));

@@ -14,28 +14,28 @@ const WORDS: Readonly<Record<Impact, RegExp>> = {
 };
 
 const FILLER = /\b(impact|severity|priority|level|service|incident)\b/g;
-/** `SEV1`, `Sev 2`, `P3`, `S1`, optionally followed by its word. */
+/** Matches `SEV1`, `Sev 2`, `P3` or `S1`, optionally followed by a word. */
 const NUMBERED = /^(sev|severity|p|prio|priority|s)? ?(\d)(?: (.+))?$/;
 
 /**
- * Maps a severity label to an impact level; undefined for an unknown label. On a numbered scale (`SEV2`, `P2`) 0 and 1
- * are critical, 2 is major and the rest are minor. Beside a bare number, as in `2 - High`, the word decides.
- * @param isRank whether a bare number is a place on such a scale, rather than a count of users, say.
+ * Maps a severity label to an impact level, or to undefined if it is unknown. On a numbered scale (`SEV2`, `P2`), 0 and
+ * 1 are critical, 2 is major and the rest are minor. After a bare number, as in `2 - High`, the word decides.
+ * @param isRank whether a bare number is a rank on such a scale, rather than a count of users, for example.
  */
 export function parseSeverity(label: string, isRank = false): Impact | undefined {
   const words = wordsOfName(label);
   const [, prefix, digit, rest = ""] = NUMBERED.exec(words) ?? [];
   const word = (digit === undefined ? words : rest).replace(FILLER, "").replace(/ +/g, " ").trim();
   const named = IMPACTS.find((impact) => WORDS[impact].test(word));
-  // "S3 bucket unreachable" and "3 users" are no ranks.
+  // "S3 bucket unreachable" and "3 users" are not ranks.
   const isRanked = digit !== undefined && (rest === "" ? isRank || prefix : prefix && prefix !== "s");
   if (!isRanked || named === "none") return named;
   return Number(digit) <= 1 ? "critical" : digit === "2" ? "major" : "minor";
 }
 
 /**
- * Reads the value of `--impact`, which may also be a synonym of major or critical such as `high` or `SEV1`. Other text is returned
- * unchanged: `medium` and `low` are both minor, so neither can serve as a threshold.
+ * Parses the value of `--impact`, which may also be a synonym of major or critical such as `high` or `SEV1`. Other text
+ * is returned unchanged: `medium` and `low` are both minor, so neither can serve as a threshold.
  */
 export function parseThreshold(text: string): string {
   const impact = parseSeverity(text);
@@ -49,7 +49,8 @@ export interface SeverityCell {
 }
 
 /**
- * Rates an entry by the first of its cells that is understood. Returns that cell's label too, or else the first unknown one.
+ * Rates an entry by the first of its cells that is recognized. Also returns that cell's label, or else the first
+ * unknown one.
  * @param overrides the user's own mapping (`--severities`), by normalized label.
  */
 export function rateSeverity(
@@ -57,7 +58,7 @@ export function rateSeverity(
   overrides: ReadonlyMap<string, Impact>,
 ): { impact: Impact | undefined; severity: string | undefined } {
   const rated = cells
-    // A priority of "none" is one that nobody set; it does not say that the incident was harmless.
+    // A priority of "none" means that nobody set one, not that the incident was harmless.
     .filter(({ text, column }) => text !== "" && !(/prio|urgency/.test(column) && /^no(ne)?$/i.test(text)))
     .map(({ text, column }) => ({
       severity: text,

@@ -1,13 +1,13 @@
 import type { Span } from "./history.js";
 
-/** Adds a span to a list in order of time, extending the last one where they touch. */
+/** Appends a span to a list in time order, extending the last one if they touch. */
 export function appendSpan<One extends Span>(spans: One[], span: One): void {
   const last = spans.at(-1);
   if (last && span.from <= last.to) spans[spans.length - 1] = { ...last, to: Math.max(last.to, span.to) };
   else spans.push(span);
 }
 
-/** Removes from spans the time that other spans cover. Both lists are in order of time and do not overlap themselves. */
+/** Removes from `spans` the time that `holes` cover. Each list must be in time order and free of overlaps. */
 export function subtractSpans<One extends Span>(spans: readonly One[], holes: readonly Span[]): One[] {
   const rest: One[] = [];
   let first = 0;

@@ -9,15 +9,15 @@ export interface Row {
   readonly line: number;
 }
 
-/** Entries side by side, whatever the file was. */
+/** Outage records as rows and columns, whatever the file format was. */
 export interface Table {
   readonly file: string;
   readonly kind: string;
-  /** None where it has no header. */
+  /** The column names; empty if there is no header. */
   readonly names: readonly string[];
   readonly rows: readonly Row[];
   readonly notes: readonly string[];
-  /** Set where the rows are known to be one page of a longer list. */
+  /** Set if the rows are known to be one page of a longer list. */
   readonly page?: { readonly reason: string; readonly total?: number; readonly isNewestFirst?: boolean } | undefined;
   /** Identifies the status page that it comes from, where the file says. */
   readonly origin?: string | undefined;
@@ -25,23 +25,26 @@ export interface Table {
 
 export interface Column {
   readonly index: number;
-  /** As it is written, or "column 3". */
+  /** The header as written, or "column 3". */
   readonly name: string;
   readonly words: string;
-  /** What most of its cells with a digit hold; undefined where it has none. */
+  /** The type of most of its cells that contain a digit; undefined if there are none. */
   readonly holds: "day" | "clock" | "length" | "number" | "text" | undefined;
-  /** Seconds that a bare number counts. */
+  /** The seconds per unit of a bare number. */
   readonly unit: number | undefined;
 }
 
-/** The columns that may tell each thing, the likeliest first. */
+/** The candidate columns for each role, the likeliest first. */
 export type Columns = Readonly<Record<keyof typeof NAMES, readonly Column[]>>;
 
-/** The line under the header of a table in Markdown, or in what a database prints. */
+/** Matches the line under the header of a Markdown table or of a database client's output. */
 const RULE = /^(?=.*[|+])(?=.*-)[\s|:+-]+$/;
 const LOOKED_AT = 50;
 
-/** The tables of a Markdown page, or the one that any other text is. @throws Unreadable */
+/**
+ * Parses the tables of a Markdown page, or any other text as a single table.
+ * @throws UnreadableFileError
+ */
 export function tablesIn(source: Source): Table[] {
   const { file, text } = source;
   const lines = text.split("\n");
@@ -49,7 +52,7 @@ export function tablesIn(source: Source): Table[] {
   const all = delimited(source, lines).filter(({ cells }) => cells.some(Boolean));
   const filled = (row?: Row) => row?.cells.filter(Boolean).length ?? 0;
   const isEntry = ({ cells }: Row) => cells.some((cell) => anyMoment(cell));
-  // Titles and remarks may stand above the header: it is the fullest row without a time before the entries begin.
+  // Titles and remarks may precede the header, which is the fullest row without a time before the entries begin.
   const top = all.slice(0, 10);
   const first = top.findIndex(
     (row, i) => isEntry(row) && top.slice(i).every((one) => isEntry(one) || filled(one) <= filled(row)),
@@ -63,11 +66,14 @@ export function tablesIn(source: Source): Table[] {
   return [{ file, kind: "a table", names, rows, notes: [] }];
 }
 
-/** A header may be written as a comment; a column may be called # too. */
+/** Drops a leading `#` from a header written as a comment, unless it is the name of a column. */
 const withoutHash = (names: readonly string[], width: number): readonly string[] =>
   names[0] === "#" && names.length > width ? names.slice(1) : names;
 
-/** Tables with the same header are one, as where each year has its own. */
+/**
+ * Parses tables that have a rule under their header. Tables with the same header are merged, as when each year has its
+ * own.
+ */
 function ruled(file: string, lines: readonly string[]): Table[] {
   const tables = new Map<string, Table & { rows: Row[] }>();
   let rows: Row[] | undefined;
@@ -121,7 +127,10 @@ function delimited({ file, text }: Source, lines: readonly string[]): Row[] {
   return rows;
 }
 
-/** Columns parted by blanks: by any, or any but before a time of day, where that gives all lines as many; else by wide ones. */
+/**
+ * Splits columns separated by whitespace. Tries any whitespace, then any except before a time of day, if that gives
+ * every line the same number of cells; otherwise splits at wide gaps.
+ */
 function linedUp(lines: readonly string[], top: readonly string[]): Row[] {
   const wide = /\s{2,}|\t| (?:-|–|->|→|to) /;
   const isEven = (gap: RegExp) => new Set(top.map((line) => line.split(gap).length)).size === 1;

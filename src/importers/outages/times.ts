@@ -13,18 +13,18 @@ const FIRST = { dmy: "day", mdy: "month", ymd: "year" };
 
 export const cellOf = ({ cells }: Row, { index }: Column): string => cells[index] ?? "";
 
-/** Reads when the rows of a table begin and end. A cell that cannot be read is added to the problems. */
+/** Parses the start and end times of a table's rows. Unreadable cells are added to `problems`. */
 export class Times {
-  /** The names of the columns that were needed. */
+  /** The names of the columns that were used. */
   readonly used = new Set<string>();
   readonly notes = new Set<string>();
-  /** Whether any time read so far had a zone or was a Unix time. */
+  /** Whether any time parsed so far had a zone or was a Unix time. */
   hasZones = false;
   private readonly order: DateOrder;
   private readonly zone: TimeZone;
   private readonly decimalMarks: ReadonlyMap<Column, "." | "," | undefined>;
 
-  /** @throws Unreadable where the dates do not settle their order, and none is given. */
+  /** @throws UnreadableFileError if the date order is ambiguous and none is given. */
   constructor(
     private readonly table: Table,
     private readonly columns: Columns,
@@ -48,7 +48,10 @@ export class Times {
     );
   }
 
-  /** Undefined without a beginning; `to` is so without an end. @throws Unreadable */
+  /**
+   * Returns a row's start and end. The result is undefined without a start, and `to` is undefined without an end.
+   * @throws UnreadableFileError
+   */
   of(row: Row, isClosed: boolean): { from: number; to: number | undefined; hasClock: boolean } | undefined {
     const start = this.moment(row, this.columns.start, 0);
     if (start.day === undefined) return undefined;
@@ -71,13 +74,18 @@ export class Times {
     return { from, to: end.day === undefined || end.day === start.day ? undefined : to, hasClock };
   }
 
-  /** An end without a day is the next such time, unless a length says that days lie between. */
+  /**
+   * Counts the midnights before an end that has no date. It is the next such time of day, unless a duration shows that
+   * whole days lie between.
+   */
   private countMidnights(row: Row, from: number, to: number): number {
     const [length = 0] = this.columns.length.flatMap((one) => this.parseLength(row, one) ?? []);
     return Math.max(to < from ? 1 : 0, Math.round((from + Math.min(length, LONGEST) - to) / DAY));
   }
 
-  /** Reads a duration cell with the decimal mark of its column, and notes a number that the column does not settle. */
+  /**
+   * Parses a duration cell with its column's decimal mark, and adds a note if the column leaves the number ambiguous.
+   */
   private parseLength(row: Row, column: Column): number | undefined {
     const cell = cellOf(row, column);
     const mark = this.decimalMarks.get(column);
@@ -90,7 +98,10 @@ export class Times {
     return lengthOf(column.unit ? normalizeNumber(cell, mark ?? ".") : cell, column.unit);
   }
 
-  /** Its day and its time of day may stand in two columns. @param part 1: the end of a range. */
+  /**
+   * Parses a time whose date and time of day may be in separate columns.
+   * @param part 0 for the start of a range, 1 for its end.
+   */
   private moment(row: Row, columns: readonly Column[], part: 0 | 1): Moment {
     let found: Moment = {};
     for (const column of columns) {
@@ -105,7 +116,9 @@ export class Times {
     return found;
   }
 
-  /** `2024-01-05 10:00-05:00` has a zone where the end is told elsewhere, and else is a range. */
+  /**
+   * Splits a range. `2024-01-05 10:00-05:00` has a UTC offset if the end is given elsewhere, and is a range otherwise.
+   */
   private endsIn(cell: string): [string, string?] {
     const { end, length } = this.columns;
     return end.length + length.length > 0 && /^[\d-]{10} [\d:]{5}-(0\d|10):[03]0$/.test(cell) ? [cell] : endsOf(cell);
@@ -142,16 +155,18 @@ export class Times {
   }
 }
 
-/** A number that two conventions read differently: `1,200` is twelve hundred or a little over one. */
+/** Whether a number depends on the locale: `1,200` is twelve hundred or a little over one. */
 const isAmbiguousNumber = (text: string): boolean => /^[1-9]\d{0,2}[.,]\d{3}$/.test(text);
 
-/** Finds the decimal mark of a column from those of its numbers that can be read only one way; undefined where there are none. */
+/**
+ * Infers a column's decimal mark from its unambiguous numbers. Returns undefined if there are none or they disagree.
+ */
 function findDecimalMark(cells: readonly string[]): "." | "," | undefined {
   const marks = new Set<string>();
   for (const cell of cells) {
     const signs = /^\d[\d.,' ]*$/.test(cell) && !isAmbiguousNumber(cell) ? (cell.match(/[.,]/g) ?? []) : [];
     const last = signs.at(-1);
-    // A sign that occurs twice separates thousands.
+    // A mark that occurs twice separates thousands.
     if (last) marks.add(signs[0] === last && signs.length > 1 ? (last === "." ? "," : ".") : last);
   }
   if (marks.size !== 1) return undefined;

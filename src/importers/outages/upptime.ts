@@ -5,12 +5,18 @@ import { DAY } from "../../input/units/time.js";
 import { around, type History, type Incident, serviceName } from "./history.js";
 import { normalizeLabel } from "./labels.js";
 
-/** So far back go its days and its `uptimeYear`: src/helpers/calculate-uptime.ts of upptime/uptime-monitor. */
+/**
+ * How far back Upptime's daily data and `uptimeYear` go. Source: src/helpers/calculate-uptime.ts in
+ * upptime/uptime-monitor.
+ */
 const KEPT = 365 * DAY;
 
 export const isUpptime = (sites: readonly Tree[]): boolean => sites.some((site) => site.get("dailyMinutesDown").exists);
 
-/** Upptime's `history/summary.json`: the minutes that each site was down on each day. @throws Unreadable */
+/**
+ * Parses Upptime's `history/summary.json`, which has the minutes that each site was down on each day.
+ * @throws UnreadableFileError
+ */
 export function upptimeHistory(file: string, sites: readonly Tree[]): History {
   const names = sites.map((site) => serviceName(site.get("name").text ?? "site"));
   const keys = names.map(normalizeLabel);
@@ -39,7 +45,10 @@ export function upptimeHistory(file: string, sites: readonly Tree[]): History {
   };
 }
 
-/** The minutes of a day lie at its beginning; at its end where they lead into a whole day down. */
+/**
+ * Converts daily minutes to outages. They are placed at the start of their day, or at its end if the next day is
+ * entirely down.
+ */
 function daysOf(site: Tree, name: string): Incident[] {
   const days = new Map(
     site.get("dailyMinutesDown").entries.map(({ key, text, at }) => {
@@ -58,7 +67,10 @@ function daysOf(site: Tree, name: string): Incident[] {
   });
 }
 
-/** For how long its days were counted: the downtime over its share. Undefined at 100 %. */
+/**
+ * Estimates how long a site has been monitored: its downtime divided by its unavailability. Returns undefined at 100%
+ * uptime.
+ */
 function ageOf(site: Tree, days: readonly Incident[]): number | undefined {
   const [ever, inYear = ""] = [site.get("uptime").text, site.get("uptimeYear").text];
   if (ever !== inYear) return KEPT;

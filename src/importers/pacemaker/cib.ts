@@ -4,17 +4,17 @@ import type { Notes } from "../description/notes.js";
 import type { Value } from "../description/service.js";
 
 /**
- * Pacemaker's configuration, in whichever form it was printed. It holds:
- * - `node NAME` and `property`, each with its pairs of name and value;
+ * Pacemaker's configuration (the CIB), independent of the form in which it was printed. It holds:
+ * - `node NAME` and `property`, each with its name-value pairs;
  * - `primitive ID CLASS TYPE`, with its parameters, its meta attributes and each `op NAME` with its pairs;
  * - `location ID`;
- * - `quorum`, as in corosync.conf, where the form tells of it.
+ * - `quorum`, as in corosync.conf, if the form includes it.
  */
 export type Cib = Block;
 
 export const emptyCib = ({ file }: Source): Cib => new Block("", { file, line: 1 });
 
-/** Adds those words to a block that are `name=value`. */
+/** Adds the words of the form `name=value` to a block. */
 export function addPairs(block: Block | undefined, words: readonly string[], at: Place): void {
   for (const word of words) {
     const [, name, value = ""] = /^([\w-]+)=(.*)$/.exec(word) ?? [];
@@ -22,7 +22,10 @@ export function addPairs(block: Block | undefined, words: readonly string[], at:
   }
 }
 
-/** Pacemaker 3 says fencing for stonith, and the first versions wrote _ for -. */
+/**
+ * Looks up a cluster property under all its spellings. Pacemaker 3 says "fencing" for "stonith", and early versions
+ * wrote `_` for `-`.
+ */
 export const propertyOf = (cib: Cib, name: string): Block | undefined =>
   cib.get("property", name.replace("stonith", "fencing")) ??
   cib.get("property", name) ??
@@ -38,7 +41,7 @@ const UNITS: readonly [RegExp, number][] = [
   [/^h/, 3600],
 ];
 
-/** Seconds, a number with a unit, or a period of ISO 8601. */
+/** Parses an interval: seconds, a number with a unit, or an ISO 8601 period. */
 export function intervalOf(entry: Entry | undefined, notes: Notes): Value<number> | undefined {
   if (!entry?.text) return undefined;
   const text = entry.text.trim().toLowerCase();

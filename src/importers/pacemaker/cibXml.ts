@@ -7,11 +7,14 @@ export const isCibXml = ({ text }: Source): boolean => /(^[ \t]*|>)<(cib|crm_con
 
 const attribute = (element: Block, name: string): string => element.get(`@${name}`)?.text ?? "";
 
-/** The elements of a name, however deep. */
+/** Finds the elements with this name at any depth. */
 const below = ({ inside }: Block, name: string): Block[] =>
   inside.flatMap((one) => (one.key === name ? [one] : below(one, name)));
 
-/** Of two with one name the first counts, so it comes last. Sets under a rule hold only at times. */
+/**
+ * Parses an element's nvpairs. The first of two with the same name wins, so the order is reversed. Sets under a rule
+ * apply only at times and are skipped.
+ */
 const pairsOf = ({ inside }: Block): Block[] =>
   inside
     .filter((set) => /_attributes$|_set$/.test(set.key) && !set.get("rule"))
@@ -20,7 +23,10 @@ const pairsOf = ({ inside }: Block): Block[] =>
     .map((pair) => new Block(attribute(pair, "name"), pair.at, [attribute(pair, "value")]))
     .reverse();
 
-/** What `cibadmin --query` prints; prompts around it are passed over. @throws Unreadable */
+/**
+ * Parses the output of `cibadmin --query`, ignoring shell prompts around it.
+ * @throws UnreadableFileError
+ */
 export function cibInXml(source: Source): Cib {
   const text = source.text
     .replace(/^[^<]*(<\?xml[^>]*>)?/, (before) => before.replace(/.+/g, ""))

@@ -16,7 +16,10 @@ import { cibInPcs, isPcsText } from "./pcsText.js";
 import { quorumOf, twoWriters } from "./quorum.js";
 import { resourceFindings, resourcesOf, slowestMonitor } from "./resources.js";
 
-/** One format for both: whether a cluster is safe shows only in the votes of the one and the fencing of the other. */
+/**
+ * Imports Corosync and Pacemaker together, because a cluster's safety depends on both the votes of one and the fencing
+ * of the other.
+ */
 export const pacemakerConfig: Format = {
   name: "Corosync and Pacemaker",
   files: "`corosync.conf` (1.x to 3.x), `cibadmin --query`, `crm configure show`, `pcs config`",
@@ -39,7 +42,7 @@ function cibIn(source: Source): Cib | undefined {
   return (isCibXml(source) ? cibInXml : isPcsText(source) ? cibInPcs : cibInCrm)(source);
 }
 
-/** What names no node is a part, as people keep them for `crm configure load`. */
+/** Merges fragments. A CIB without nodes is a fragment, as kept for `crm configure load`. */
 const putTogether = (cibs: readonly Cib[]): Cib[] =>
   grouped(cibs, (one, first) => !one.get("node") || !first.get("node")).map(
     (parts) =>
@@ -58,11 +61,11 @@ const nodesIn = (cib: Cib | undefined): string[] => [
   ...new Set(cib?.all("node").map(({ text }) => text.toLowerCase())),
 ];
 
-/** Unless they have different names and no node in common. */
+/** Whether both describe the same cluster: true unless their names differ and they have no node in common. */
 const areOne = (ring: Ring, cib: Cib): boolean =>
   new Set(namesOf(ring, cib)).size < 2 || nodesIn(cib).some((node) => hostsOf(ring).includes(node));
 
-/** The Corosync that came with this Pacemaker, with its defaults. */
+/** Assumes the Corosync version that shipped with this Pacemaker, with its defaults. */
 function ringBelow(cib: Cib, notes: Notes): Ring {
   const [stack = "", release = ""] = ["cluster-infrastructure", "dc-version"].map((key) => propertyOf(cib, key)?.text);
   const file = /cman/i.test(stack) ? "cman's cluster.conf" : /heartbeat/i.test(stack) ? "Heartbeat's ha.cf" : undefined;
@@ -109,7 +112,7 @@ const oneNode = (nodes: Value<number>, cib: Cib | undefined): Cluster => ({
   findings: voterFindings(1, nodes.at!, "node"),
 });
 
-/** A ring of which nobody says what runs on it. */
+/** Describes a Corosync ring without a CIB, so that what runs on it is unknown. */
 function bare(ring: Ring, nodes: Value<number>, notes: Notes): Cluster {
   const [times, quorum] = [timesOf(ring, nodes, notes), quorumOf(ring, undefined, nodes.value, notes)];
   notes.leaveOut(

@@ -6,7 +6,10 @@ export const isCrmText = ({ text }: Source): boolean =>
   /^[ \t]*primitive[ \t]+\S+[ \t]+(\w+:\w|@\w|\\|[\w-]+[ \t]+(\\|params|op|meta))/m.test(text) ||
   /^[ \t]*property[ \t]+(\S*cib-bootstrap-options|stonith-enabled=|no-quorum-policy=)/m.test(text);
 
-/** What `crm configure show` prints, or `crm configure load` takes. @throws Unreadable */
+/**
+ * Parses the output of `crm configure show`, or the input of `crm configure load`.
+ * @throws UnreadableFileError
+ */
 export function cibInCrm(source: Source): Cib {
   const cib = emptyCib(source);
   for (const [first, ...words] of statementsOf(source)) {
@@ -22,10 +25,13 @@ export function cibInCrm(source: Source): Cib {
   return withTemplates(cib);
 }
 
-/** Names are told, and a stray quote may have joined parameters to one. */
+/** Keeps only the name in a word. Names are printed, and a stray quote may have joined parameters to one. */
 const asName = (word: string): string => word.split(/[\s=]/)[0]!;
 
-/** The words of each, with the line that they stand in. A # within a line is no comment: rules have #uname. */
+/**
+ * Splits a file into statements, each as words with their source lines. A `#` within a line is not a comment, because
+ * rules use `#uname`.
+ */
 function statementsOf(source: Source): Line[][] {
   const statements: Line[][] = [];
   const written = source.text.split("\n");

@@ -5,26 +5,29 @@ import type { Notes } from "../description/notes.js";
 import { assumed, type Finding, noFailover, partitioned, type Value } from "../description/service.js";
 import { type Cib, intervalOf, isFenceDevice, propertyOf } from "./cib.js";
 
-/** How a cluster makes sure that a lost node is off. */
+/** How a Pacemaker cluster makes sure that a lost node is off. */
 export interface Fencing {
   readonly told: string;
-  /** The line that turns it off. */
+  /** The setting that turns fencing off. */
   readonly off?: Value<boolean>;
-  /** Until it is confirmed; undefined: as the presets say. */
+  /** The time until fencing is confirmed. If undefined, the preset applies. */
   readonly takes?: Value | undefined;
-  /** Why only a person can confirm it. */
+  /** The finding that explains why only an operator can confirm fencing. */
   readonly byHand?: Finding | undefined;
   readonly findings: readonly Finding[];
 }
 
-/** Agents that ask the lost node itself, or a person. */
+/** Matches agents that rely on the lost node itself, or on an operator. */
 const UNFIT = /^(external\/|fence_)?(ssh|suicide|meatware|manual)$/;
-/** Agents by which two nodes cannot switch each other off. */
+/** Matches agents with which two nodes cannot power each other off. */
 const WITHOUT_RACE = /scsi|mpath|kdump|watchdog/;
-/** Seconds, as in the presets of the platform. */
+/** The duration of a fence action, as in the platform's presets. */
 const SHOT = 10;
 
-/** @param isPair each of two nodes goes on without the other. */
+/**
+ * Analyzes a CIB's fencing setup.
+ * @param isPair whether each of two nodes continues without the other.
+ */
 export function fencingOf(cib: Cib, isPair: boolean, notes: Notes): Fencing {
   const enabled = notes.flag(propertyOf(cib, "stonith-enabled"));
   if (enabled?.value === false)
@@ -79,7 +82,10 @@ function byDevices(cib: Cib, devices: readonly Block[], isPair: boolean, notes: 
   };
 }
 
-/** Mean seconds: the agent's own, and Pacemaker's between base and max. The base may be by node: `a:0s;b:10s`. */
+/**
+ * Returns a device's mean delay in seconds: the agent's own, plus Pacemaker's between base and max. The base may be set
+ * per node: `a:0s;b:10s`.
+ */
 function delayOf(device: Block, notes: Notes): number {
   const [own = 0, base = 0, most = 0] = ["delay", "pcmk_delay_base", "pcmk_delay_max"].map((key) => {
     const { text = "", at = device.at } = device.get(key) ?? {};

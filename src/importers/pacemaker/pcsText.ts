@@ -8,7 +8,11 @@ export const isPcsText = ({ text }: Source): boolean =>
 const HEADING =
   /^(Cluster (?:Name|Properties)|\w+ Nodes|Resources|Stonith Devices|Fencing Levels|[\w ]+ (?:Constraints|Defaults)|Node Attributes|Alerts|Tags|Quorum):/;
 
-/** What `pcs config` prints: up to 0.10 pairs stand behind their heading, since then below it. @throws Unreadable */
+/**
+ * Parses the output of `pcs config`. Up to pcs 0.10, pairs are on the line of their heading; since then they are below
+ * it.
+ * @throws UnreadableFileError
+ */
 export function cibInPcs(source: Source): Cib {
   const cib = emptyCib(source);
   const properties = cib.add("property", cib.at);

@@ -7,13 +7,13 @@ import { assumed, type Effect, type Fields, type Finding, partitioned, type Valu
 import { type Cib, propertyOf } from "./cib.js";
 import type { Fencing } from "./fencing.js";
 
-/** Who goes on after a loss: by Corosync's votes, and what Pacemaker makes of them. */
+/** Which nodes continue after a loss, according to Corosync's votes and Pacemaker's policy. */
 export interface Quorum {
   readonly at: Place;
   readonly told: string;
-  /** As the platform has it. */
+  /** The value of the platform's `quorum` setting. */
   readonly kept: "majority" | "two_node" | "qdevice";
-  /** The line by which every part of a split goes on. */
+  /** The setting that lets every side of a partition continue. */
   readonly ignored?: Pick<Finding, "at" | "text" | "change"> | undefined;
   readonly fields: Fields;
   readonly findings: readonly Finding[];
@@ -45,7 +45,8 @@ export function quorumOf(ring: Ring, cib: Cib | undefined, nodes: number, notes:
   const withDevice = { quorum: WITH_DEVICE, network: undefined, ...(cib && { "platform.settings.quorum": "qdevice" }) };
   const hosts = [...hostsOf(ring), ...(cib?.all("node") ?? []).map(({ text }) => text.toLowerCase())];
   const shared = ignored ? undefined : votes.device && deviceOnNode(file, hosts);
-  // A device on a node is a second vote of that node: it breaks the tie between halves, and is lost with its own.
+  // A quorum device on a node acts as that node's second vote: it breaks a tie between halves, and is lost with the
+  // node.
   const asTieBreaker = shared && {
     "quorum.device": undefined,
     "quorum.autoTieBreaker":
@@ -84,14 +85,14 @@ const uncounted = (at: Place, kept: Quorum["kept"]): Quorum => ({
   findings: [],
 });
 
-/** No form of the CIB shows two_node. */
+/** Assumes `two_node` for a pair, as pcs and crm set it up, because no form of the CIB shows it. */
 function asToolsSetUp(votes: Votes): Votes {
   if (votes.each.length !== 2 || votes.device || votes.tieBreaker) return votes;
   const twoNode = assumed(true, "two_node, as pcs and crm set a pair up");
   return { ...votes, twoNode: { ...twoNode, why: "two_node" }, fields: { ...votes.fields, "quorum.twoNode": twoNode } };
 }
 
-/** To the service it is a stop also where its node is demoted or fenced. */
+/** Parses `no-quorum-policy`. For the service, demoting or fencing its node is the same as a stop. */
 function policyOf(cib: Cib, notes: Notes): Value<string> | undefined {
   const policy = propertyOf(cib, "no-quorum-policy");
   if (!policy) return undefined;
@@ -100,7 +101,10 @@ function policyOf(cib: Cib, notes: Notes): Value<string> | undefined {
   return notes.refuse(policy, "stop, freeze, ignore, demote or fence");
 }
 
-/** What lets two nodes write at once. @param fencing undefined where the files do not tell. */
+/**
+ * Reports settings that let two nodes write at once.
+ * @param fencing undefined if the files do not describe it.
+ */
 export function twoWriters({ at, kept, ignored }: Quorum, fencing: Fencing | undefined, nodes: number): Finding[] {
   const mendedBy = (fields: Record<string, unknown>): Effect => ({
     of: "splitBrains",
@@ -131,7 +135,7 @@ export function twoWriters({ at, kept, ignored }: Quorum, fencing: Fencing | und
       code: "no-fencing",
       severity: "error",
       text: "fencing is off: a node that hangs or is cut off may still write when another has taken over",
-      // In the model a node without quorum always stops.
+      // In the model, a node without quorum always stops.
       effect: ignored && mendedBy({ fencing: {} }),
     },
   );

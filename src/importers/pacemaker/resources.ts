@@ -10,7 +10,7 @@ export const resourcesOf = (cib: Cib): Block[] => cib.all("primitive").filter((o
 const isOn = (pair: Block | undefined): boolean => /^(true|on|yes|y|1)$/i.test(pair?.text ?? "");
 const isOff = (pair: Block | undefined): boolean => /^(false|off|no|n|0)$/i.test(pair?.text ?? "");
 
-/** The most frequent monitor of a resource where it serves. */
+/** Returns the shortest monitor interval of a resource in its active role. */
 function monitorOf(resource: Block, notes: Notes): Value<number> | undefined {
   const monitors = resource.all("op").filter((op) => op.text === "monitor" && !isOff(op.get("enabled")));
   const promoted = monitors.filter((op) => /^(master|promoted)$/i.test(op.get("role")?.text ?? ""));
@@ -20,14 +20,14 @@ function monitorOf(resource: Block, notes: Notes): Value<number> | undefined {
     .sort((a, b) => a.value - b.value)[0];
 }
 
-/** The resources are taken as one service, of which any may fail. */
+/** Returns the longest monitor interval. The resources are treated as one service, and any of them may fail. */
 export const slowestMonitor = (cib: Cib, notes: Notes): Value<number> | undefined =>
   resourcesOf(cib)
     .flatMap((resource) => monitorOf(resource, notes) ?? [])
     .sort((a, b) => b.value - a.value)
     .map((monitor) => ({ ...monitor, why: "interval of the slowest monitor" }))[0];
 
-/** One finding for all that have the same fault. */
+/** Lists the findings for resources, nodes and constraints, one for all that have the same weakness. */
 export function resourceFindings(cib: Cib, notes: Notes): Finding[] {
   const of = (found: readonly Block[], code: string, text: string, change: string): Finding | undefined =>
     found[0] && {

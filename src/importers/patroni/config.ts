@@ -19,7 +19,10 @@ export const patroniConfig: Format = {
   read: clustersIn,
 };
 
-/** The file of a node holds what the cluster began with; what `show-config` prints is in force, and wins. */
+/**
+ * Parses Patroni clusters. A node's file holds the bootstrap settings; `show-config` output holds those in effect and
+ * takes precedence.
+ */
 function clustersIn(sources: readonly Source[], notes: Notes): Service[] {
   const trees = sources.flatMap(treesOf).filter(({ entries }) => entries.length > 0);
   const ofNodes = trees.filter((tree) => ["scope", "name", "restapi", "bootstrap"].some((key) => tree.get(key).exists));
@@ -82,7 +85,10 @@ function clusterIn(file: Tree, dynamic: Tree, peers: readonly Tree[], notes: Not
   return said(service, store);
 }
 
-/** The database hosts that the files name: their own, the partners of Patroni's own Raft, and single ones that may replicate. */
+/**
+ * Infers the database hosts from the files: their own addresses, the partners of Patroni's built-in Raft, or single
+ * hosts allowed to replicate.
+ */
 function hostsOf(peers: readonly Tree[], dcs: Dcs | undefined): Value<string>[] {
   const own = peers.map((tree) =>
     either(tree.get("postgresql", "connect_address"), tree.get("restapi", "connect_address")),
@@ -107,7 +113,7 @@ function hostsOf(peers: readonly Tree[], dcs: Dcs | undefined): Value<string>[] 
     .reduce((most, hosts) => (hosts.length > most.length ? hosts : most));
 }
 
-/** No file of Patroni lists the nodes: they find one another in the store. */
+/** Infers the node count. No Patroni file lists the nodes, which find each other through the DCS. */
 function nodesOf(hosts: readonly Value<string>[], peers: readonly Tree[], dcs: Dcs | undefined): Value<number> {
   const asMany = (nodes: number, why: string) => assumed(nodes, `${nodes} nodes, ${why} (--nodes)`);
   if (hosts.length > 1) return asMany(hosts.length, `as many as ${hosts[0]!.why}`);
@@ -143,7 +149,7 @@ const strictPair = (strict: Tree, notes: Notes): Finding | false =>
     at: strict.at,
     text: "with synchronous_mode_strict and two nodes, nothing is written while either of them is away",
     change: "add a third node",
-    // A write needs two nodes, as a majority of two or three does.
+    // A write needs two nodes, like a majority of two or three.
     effect: {
       of: "downtime",
       given: { design: "majorityDecides", fields: { replication: undefined } },
@@ -153,7 +159,10 @@ const strictPair = (strict: Tree, notes: Notes): Finding | false =>
 
 const DYNAMIC = ["ttl", "loop_wait", "retry_timeout", "synchronous_mode", "maximum_lag_on_failover"];
 
-/** Files without `bootstrap` are from before 1.0, when these stood at the top. */
+/**
+ * Reports dynamic settings outside `bootstrap.dcs`. Files without `bootstrap` predate 1.0, when these were at the top
+ * level.
+ */
 function misplaced(file: Tree): Finding[] {
   const blocks = file.get("bootstrap").exists
     ? [file, file.get("bootstrap"), file.get("dcs"), file.get("bootstrap", "dcs", "postgresql")]

@@ -4,19 +4,19 @@ import type { Notes } from "../description/notes.js";
 import { assumed, type Service, type Value } from "../description/service.js";
 import { voterFindings } from "../description/voters.js";
 
-/** The store that keeps Patroni's leader key, as its file names it. */
+/** The distributed configuration store (DCS) that holds Patroni's leader key, as the file names it. */
 export interface Dcs {
   readonly name: string;
   readonly at: Place;
-  /** The platform's setting. */
+  /** The value of the platform's `store` setting. */
   readonly store: Value<string>;
-  /** One for each address; none where they are looked up. */
+  /** One host per address; empty if they are discovered. */
   readonly hosts: readonly string[];
-  /** The nodes keep it themselves. */
+  /** Whether the Patroni nodes run the store themselves. */
   readonly isBuiltIn: boolean;
 }
 
-/** By their sections, in the order in which Patroni looks for them. */
+/** The stores by config section, in the order in which Patroni looks for them. */
 const STORES = [
   { key: "consul", name: "Consul", store: "consul" },
   { key: "etcd", name: "etcd", store: "etcd" },
@@ -48,7 +48,10 @@ export function dcsIn(file: Tree, notes: Notes): Dcs | undefined {
   };
 }
 
-/** The store as a service that the database needs. One address on the node itself is an agent, or one member of several. */
+/**
+ * Builds the DCS as a service that the database depends on. A single local address is an agent, or one member of
+ * several.
+ */
 export function dcsService({ name, at, hosts, isBuiltIn }: Dcs): Service | undefined {
   if (hosts.length === 0) return undefined;
   const findings = hosts.length === 1 && isLocal(hosts[0]!) ? [] : voterFindings(hosts.length, at, `member of ${name}`);

@@ -33,7 +33,7 @@ export const rabbitmqConfig: Format = {
 const NODES = "cluster_formation.classic_config.nodes.";
 const POLL = "raft.adaptive_failure_detector.poll_interval";
 
-/** The few terms that count, under the names that they have had since 3.7. */
+/** Parses the few relevant Erlang terms, under the key names used since RabbitMQ 3.7. */
 function termsIn(source: Source): Entry[] {
   requireRendered(source);
   const text = source.text.replace(/%.*/g, "");

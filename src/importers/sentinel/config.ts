@@ -15,7 +15,7 @@ export const sentinelConfig: Format = {
   read: (sources, notes) => sources.flatMap((source) => mastersIn(source, sources.length, notes)),
 };
 
-/** `sentinel KEY MASTER VALUES…` */
+/** A line of the form `sentinel KEY MASTER VALUES…`. */
 interface Directive {
   readonly key: string;
   readonly master: string;
@@ -78,7 +78,10 @@ function mastersIn(source: Source, files: number, notes: Notes): Service[] {
   });
 }
 
-/** A sentinel writes down whom it has met; a file that never ran knows neither replicas nor other sentinels. */
+/**
+ * Builds the service for one master. A sentinel records the peers that it has discovered, so a file that never ran
+ * lists no replicas or other sentinels.
+ */
 function masterOf({ master, values, at }: Directive, own: readonly Directive[], files: number, notes: Notes): Service {
   const known = (what: RegExp) => [
     ...new Map(
@@ -99,7 +102,8 @@ function masterOf({ master, values, at }: Directive, own: readonly Directive[], 
     : assumed(usual, `${usual} sentinels, as the file has met none yet (--set sentinels=…)`);
   const downAfter = time("down-after-milliseconds", 30_000);
   const shared = sharedHosts(hosts, at);
-  // Where this one runs its file does not say; a lone one is taken to run apart, as it could do nothing otherwise.
+  // The file does not say where this sentinel runs. A lone one is assumed to be on a separate host, because it would be
+  // useless otherwise.
   const oneOnMaster = others.includes(hosts[0]!)
     ? { value: true, why: "a known-sentinel has the master's address", at }
     : sentinels.value < 3
@@ -134,7 +138,10 @@ function masterOf({ master, values, at }: Directive, own: readonly Directive[], 
   };
 }
 
-/** A failover needs the quorum to call the master dead, and a majority of all sentinels to elect who does it. */
+/**
+ * Reports too few sentinels. A failover needs the quorum to declare the master down, and a majority of all sentinels to
+ * elect the leader that performs it.
+ */
 function tooFew(sentinels: number, quorum: number, at: Place): Finding | undefined {
   const needed = Math.max(quorum, majority(sentinels));
   if (needed < sentinels) return undefined;

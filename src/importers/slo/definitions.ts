@@ -8,22 +8,27 @@ import { identifySloFormat, mentionsSloFormat, type SloFormat } from "./recogniz
 export interface SloDefinition {
   readonly format: SloFormat;
   readonly name: string;
-  /** The service, namespace or parent SLO that tells it from others of the same name. */
+  /** The service, namespace or parent SLO that distinguishes it from others of the same name. */
   readonly scope: string | undefined;
   readonly at: Place;
-  /** What it counts as good: successful requests, time that is up, fast requests, or another metric within a threshold. */
+  /**
+   * What it counts as good: successful requests, uptime, good time slices, fast requests, or another metric within a
+   * threshold.
+   */
   readonly measures: "requests" | "time" | "slices" | "latency" | "threshold";
-  /** Reads the numbers, and adds what is wrong with them to `notes`. Only the SLOs that matter need to be valid. */
+  /**
+   * Parses the values, adding any problems to `notes`. This is lazy, so that only the relevant SLOs need to be valid.
+   */
   read(notes: Notes): SloValues | undefined;
 }
 
-/** The numbers of an SLO. */
+/** The target and window of an SLO. */
 export interface SloValues {
-  /** Percent. */
+  /** The target, in percent. */
   readonly percent: number;
-  /** In the notation of a scenario; undefined if the file names none. */
+  /** The window in scenario notation; undefined if the file names none. */
   readonly window: string | undefined;
-  /** How the window was interpreted, where that is not obvious. */
+  /** How the window was interpreted, if that is not obvious. */
   readonly remark?: string | undefined;
 }
 
@@ -31,11 +36,14 @@ export interface SloValues {
 export interface SloFile {
   readonly format: SloFormat;
   readonly definitions: readonly SloDefinition[];
-  /** False if it also has other documents, such as Kubernetes workloads. */
+  /** False if the file also has other documents, such as Kubernetes workloads. */
   readonly holdsOnlySlos: boolean;
 }
 
-/** Finds the SLOs in a file. Returns undefined if no document is of Sloth, Pyrra or OpenSLO. @throws Unreadable */
+/**
+ * Parses the SLOs in a file. Returns undefined if it has no Sloth, Pyrra or OpenSLO document.
+ * @throws UnreadableFileError
+ */
 export function findSlos(source: Source): SloFile | undefined {
   if (!mentionsSloFormat(source.text)) return undefined;
   const documents = treesOf(source).flatMap(unwrapList);
@@ -49,7 +57,7 @@ export function findSlos(source: Source): SloFile | undefined {
 
 const MAX_SLOS = 100_000;
 
-/** A document may be a plain list of objects, or a Kubernetes `List`. */
+/** Unwraps a document that is a plain list of objects or a Kubernetes `List`. */
 function unwrapList(document: Tree): readonly Tree[] {
   if (document.items.length > 0) return document.items;
   return document.get("kind").text?.endsWith("List") ? document.get("items").items : [document];
@@ -61,7 +69,10 @@ const READERS: Readonly<Record<SloFormat, (document: Tree, all: readonly Tree[])
   OpenSLO: readOpenSlo,
 };
 
-/** Sloth's plain spec and its `PrometheusServiceLevel` resource. The window is a flag of Sloth itself, and is in neither. */
+/**
+ * Parses Sloth's plain spec or its `PrometheusServiceLevel` resource. Neither has the window, which is a command-line
+ * flag of Sloth.
+ */
 function readSloth(document: Tree): SloDefinition[] {
   const spec = either(document.get("spec"), document);
   return spec.get("slos").items.map((slo) => {
@@ -102,7 +113,7 @@ function readPyrra(document: Tree): SloDefinition[] {
   ];
 }
 
-/** OpenSLO v1alpha, v1 and v2alpha. Each objective of an SLO is a definition of its own. */
+/** Parses OpenSLO v1alpha, v1 and v2alpha. Each objective of an SLO becomes a separate definition. */
 function readOpenSlo(document: Tree, all: readonly Tree[]): SloDefinition[] {
   if (document.get("kind").text !== "SLO") return [];
   const spec = document.get("spec");
@@ -114,7 +125,7 @@ function readOpenSlo(document: Tree, all: readonly Tree[]): SloDefinition[] {
     const indicator = either(findIndicator(objective, all), objective.get("ratioMetrics"), findIndicator(spec, all));
     const names = [own, indicator.get("metadata", "name").text, name, document.get("metadata", "displayName").text];
     const hasThreshold = either(indicator.get("spec"), indicator).get("thresholdMetric").exists;
-    // An upper limit on a metric is about speed or size. A lower limit, as on `up`, is about being there.
+    // An upper limit on a metric is about speed or size. A lower limit, as on `up`, is about availability.
     const isUpperLimit = hasThreshold && /^lte?$/.test(objective.get("op").text ?? "");
     const isInSlices = spec.get("budgetingMethod").text?.toLowerCase() === "timeslices";
     const counted = isInSlices ? "slices" : hasThreshold ? "time" : "requests";
@@ -137,7 +148,7 @@ function readOpenSlo(document: Tree, all: readonly Tree[]): SloDefinition[] {
   });
 }
 
-/** The indicator of an SLO or of one objective, inline or by reference. */
+/** Finds the indicator of an SLO or of one objective, inline or by reference. */
 function findIndicator(owner: Tree, all: readonly Tree[]): Tree {
   const inline = either(owner.get("indicator"), owner.get("sli"));
   const reference = either(owner.get("indicatorRef"), owner.get("sliRef")).text;
@@ -169,7 +180,7 @@ function readWindow(entry: Entry, notes: Notes): string | undefined {
   return notes.refuse(entry, "a window between a minute and 10 years (such as 28d)");
 }
 
-/** Reads a target as a percentage. A percentage below 1 is refused: it is a fraction in the wrong field. */
+/** Parses a target into a percentage. A percentage below 1 is rejected, because it is a fraction in the wrong field. */
 function readTarget(entry: Entry, unit: "percent" | "fraction", notes: Notes): number | undefined {
   const wanted = unit === "percent" ? "a percentage below 100 (such as 99.9)" : "a fraction below 1 (such as 0.999)";
   if (entry.text === undefined) {
@@ -183,17 +194,17 @@ function readTarget(entry: Entry, unit: "percent" | "fraction", notes: Notes): n
 
 const LATENCY = /latenc|\bslow|response[-_ ]?time|\bp(50|9\d+)\b/i;
 const AVAILABILITY = /availab|uptime|error|success/i;
-/** A finite histogram bucket, a quantile of a histogram, or a Sloth plugin for latency. */
+/** Matches a finite histogram bucket, a histogram quantile, or a Sloth latency plugin. */
 const LATENCY_QUERY = /\ble\s*=~?\s*\\?["']\d|histogram_(quantile|fraction)|(^|\/)[\w-]*latency[\w-]*$/;
 
-/** Judges by the queries, and then by the first of the names that says what is measured. */
+/** Whether an SLO measures latency, judged by its queries and then by the first name that says what is measured. */
 function measuresLatency(indicator: Tree, ...names: readonly (string | undefined)[]): boolean {
   if (listTexts(indicator).some((text) => LATENCY_QUERY.test(text))) return true;
   const telling = names.find((name) => name !== undefined && (LATENCY.test(name) || AVAILABILITY.test(name)));
   return telling !== undefined && !AVAILABILITY.test(telling);
 }
 
-/** The texts in a tree, up to a limit: YAML aliases can make a small file into a huge tree. */
+/** Lists the strings in a tree, up to a limit, because YAML aliases can expand a small file into a huge tree. */
 function listTexts(root: Tree): string[] {
   const queue = [root];
   for (let i = 0; i < queue.length && queue.length < 1000; i++)

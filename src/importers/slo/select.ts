@@ -13,11 +13,11 @@ export interface ImportedSlo {
   readonly at: Place;
   /** The value for the `slo:` key of a scenario. */
   readonly slo: { readonly target: string; readonly window?: string };
-  /** Sentences that say which SLO was taken and how it was interpreted. */
+  /** Sentences that say which SLO was selected and how it was interpreted. */
   readonly notes: readonly string[];
 }
 
-/** The selected SLO, or what is wrong with the files or the name, or why the files have no availability SLO. */
+/** The selected SLO, the problems with the files or the name, or the reason why there is no availability SLO. */
 export type Selection = ImportedSlo | { readonly problems: readonly Problem[] } | { readonly none: string };
 
 const isAboutAvailability = ({ measures }: SloDefinition): boolean =>

@@ -5,14 +5,14 @@ import { type ImportedSlo, selectSlo } from "./select.js";
 
 /** The SLOs among the files of a system. */
 export interface SeparatedSlos {
-  /** The files that hold nothing but SLOs, each with the name of its format. */
+  /** The files that contain only SLOs, each with the name of its format. */
   readonly dedicated: ReadonlyMap<Source, string>;
   /** The strictest availability SLO, if there is one. */
   readonly slo: ImportedSlo | undefined;
   readonly problems: readonly Problem[];
 }
 
-/** Finds the SLOs in the files of a system. An invalid one is a problem only if a file was given for its SLOs alone. */
+/** Finds the SLOs in the files of a system. An invalid one is a problem only if some file contains nothing but SLOs. */
 export function separateSlos(sources: readonly Source[]): SeparatedSlos {
   const problems: Problem[] = [];
   const found = new Map<Source, SloFile>();

@@ -10,7 +10,7 @@ const BALANCER = /^aws_(a?lb_target_group|elb)$/;
 
 export const zoneOf = ({ values }: Resource): string[] => textsOf(values.get("availability_zone"));
 
-/** Of the subnets that an attribute names; a subnet lies in one zone. */
+/** Returns the zones of the subnets that an attribute refers to. Each subnet is in one zone. */
 function zonesBy(estate: Estate, resource: Resource, ...path: string[]): Tier["zones"] {
   const subnets = linked(estate, resource, SUBNET, ...path);
   const ids = textsOf(within(resource.values, ...path));
@@ -19,12 +19,12 @@ function zonesBy(estate: Estate, resource: Resource, ...path: string[]): Tier["z
   return (ids.length || subnets.length) === 1 ? 1 : [];
 }
 
-/** The health check of a balancer whose group replaces what fails it. */
+/** Builds the fields for a load balancer's health check when the group replaces instances that fail it. */
 function replacedBy(balancer: Resource | undefined, notes: Notes): Fields | undefined {
   if (!balancer) return undefined;
   const check = (key: string) => within(balancer.values, "health_check", key);
   const interval = notes.time(check("interval"), "s") ?? timeOf("interval", 30, "s");
-  // That of a network balancer may be as long as the interval.
+  // A network load balancer's timeout may be as long as the interval.
   const isOfHttp = balancer.values.get("protocol").text?.startsWith("HTTP");
   const timeout = isOfHttp ? notes.time(check("timeout"), "s") : undefined;
   return platformFields("aws-alb", {
@@ -35,7 +35,7 @@ function replacedBy(balancer: Resource | undefined, notes: Notes): Fields | unde
   });
 }
 
-/** The health check of a balancer that only passes over what fails it. */
+/** Builds the fields for a load balancer's health check when it only routes around instances that fail it. */
 function checkedBy(balancer: Resource | undefined, notes: Notes): Fields | undefined {
   const [every, misses] = ["interval", "unhealthy_threshold"].map((key) =>
     notes.count(balancer && within(balancer.values, "health_check", key), 1),
@@ -118,7 +118,7 @@ export const AWS: Readers = {
   }),
 };
 
-/** Of an estate with a service in several zones. */
+/** Reports a single NAT gateway in a deployment that has a service in several zones. */
 export function oneGateway({ resources }: Estate): Finding | undefined {
   const [gateway, second] = resources.filter(({ type, isData }) => type === "aws_nat_gateway" && !isData);
   const zones = new Set(resources.filter(({ type }) => SUBNET.test(type)).flatMap(zoneOf));

@@ -4,7 +4,9 @@ import { linked } from "./links.js";
 import { type Estate, type Resource, textsOf, within } from "./resources.js";
 import { IN_STEP, machine, type Readers, sizeOf, type Tier, withStandby } from "./tier.js";
 
-/** Zones are numbered within a location. What names none may be all in one. */
+/**
+ * Returns a resource's zones, which are numbered within a location. A resource that names none may be entirely in one.
+ */
 function zonesOf(block: Tree, { values }: Resource): Tier["zones"] {
   const numbers = ["zone", "zones", "availability_zones"].flatMap((key) => textsOf(within(block, key)));
   return numbers.length > 0 ? numbers.map((number) => `${values.get("location").text ?? "zone"}-${number}`) : 1;

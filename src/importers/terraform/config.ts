@@ -11,7 +11,7 @@ import { GOOGLE } from "./google.js";
 import { type Estate, estateOf, type Resource, SHOW, textsOf } from "./resources.js";
 import { serviceOf, type Tier } from "./tier.js";
 
-/** Files of Terraform that do not say what there will be, and what gives one that does. */
+/** Terraform files that do not state what will exist, each with the command that produces one that does. */
 const WITHOUT_VALUES = [
   [/^PK\p{Cc}{2}[\s\S]*tfplan/u, "is a plan in Terraform's binary form", "terraform show -json PLAN > plan.json"],
   [
@@ -36,7 +36,7 @@ export const terraformConfig: Format = {
   read: (sources, notes) => sources.flatMap((source) => servicesIn(source, notes)),
 };
 
-/** What a plan leaves out unless its scenario has a cloud environment. */
+/** The omission reported for a plan unless its scenario has a cloud environment. */
 export const REGION_LOSS = "the loss of a whole region";
 
 const READERS = new Map(Object.entries({ ...AWS, ...AWS_DATABASES, ...AZURE, ...GOOGLE }));
@@ -76,7 +76,7 @@ function servicesIn(source: Source, notes: Notes): Service[] {
   );
 }
 
-/** `module.db.aws_db_instance.this[0]` is `db`, where no other would be. */
+/** Shortens addresses to service names: `module.db.aws_db_instance.this[0]` becomes `db`, unless that is ambiguous. */
 function shortened(addresses: readonly string[]): string[] {
   const short = addresses.map((address) =>
     address.replace(/\bmodule\.|\[0\]|\.(aws|azurerm|google)_\w+(\.this(?![\w-]))?/g, ""),
@@ -104,7 +104,7 @@ function whyNotOf({ nodes, role }: Tier, { values }: Resource): string | false {
   return nodes.value === 0 && "scaled to 0";
 }
 
-/** The instances of a cluster hold no data of their own. */
+/** Reports a plan that destroys a database. Cluster instances are exempt, because they hold no data of their own. */
 function replaced({ address, type }: Resource, { changes }: Estate): Finding | false {
   const actions = changes.find((one) => one.get("address").text === address)?.get("change", "actions");
   return (
@@ -120,7 +120,7 @@ function replaced({ address, type }: Resource, { changes }: Estate): Finding | f
   );
 }
 
-/** What serves, as networks, rules and roles do not. */
+/** Matches resource types that serve traffic, unlike networks, rules and roles. */
 const SERVING =
   /_([ae]?lb|(nat|application)_gateway|forwarding_rule|cluster|instance(_v\d)?|server|droplet|virtual_machine|database|domain|broker|cache|function|app|service|dynamodb_table|bucket|queue|file_system|distribution|api|(storage|cosmosdb)_account|release|deployment|environment)$/;
 

@@ -6,7 +6,7 @@ import { linked, pointingTo } from "./links.js";
 import { type Estate, type Resource, textsOf, within } from "./resources.js";
 import { IN_STEP, isOn, machine, noBackups, type Readers, sizeOf, type Tier, withStandby } from "./tier.js";
 
-/** Zones that what is regional has unless told. */
+/** The default number of zones of a regional resource. */
 const OF_A_REGION = 3;
 
 const isSpot = (block: Tree): boolean => isOn(within(block, "preemptible")) || isOn(within(block, "spot"));
@@ -33,7 +33,7 @@ function group(resource: Resource, estate: Estate, notes: Notes): Tier {
   };
 }
 
-/** Every count of GKE is for each zone. */
+/** Reads a GKE node pool. All its node counts are per zone. */
 function nodePool(pool: Tree, cluster: Resource, notes: Notes): Tier {
   const zonal = textsOf(cluster.values.get("location")).filter((name) => /-[a-z]$/.test(name));
   const own = pool === cluster.values ? [] : textsOf(pool.get("node_locations"));
@@ -59,7 +59,10 @@ function nodePool(pool: Tree, cluster: Resource, notes: Notes): Tier {
   };
 }
 
-/** A state lists all pools in their cluster, those too that are resources of their own. */
+/**
+ * Reads a cluster's inline node pools. A state lists all pools in the cluster, including those that are separate
+ * resources.
+ */
 function ownPools(cluster: Resource, estate: Estate, notes: Notes): Tier[] | string {
   const { values } = cluster;
   if (isOn(values.get("enable_autopilot"))) return "Autopilot, whose nodes follow the pods: give their manifests";

@@ -7,8 +7,8 @@ const ID_KEYS = ["id", "arn", "name", "cluster_identifier"];
 const MODULE = /^(?:module\.[\w-]+(?:\[[^\]]*\])?\.)*/;
 
 /**
- * The resources that an attribute points to: by their ids, or where a plan does not know these yet, by what the configuration refers to,
- * through variables and outputs of modules. Locals are in no plan.
+ * Finds the resources that an attribute refers to. Uses their ids or, if a plan does not know these yet, the
+ * configuration's references through module variables and outputs. Locals do not appear in plans.
  */
 export function linked(estate: Estate, from: Resource, type: RegExp | string, ...path: string[]): Resource[] {
   const { byId, byAddress, byBlock, position } = indexResources(estate);
@@ -35,11 +35,11 @@ export function linked(estate: Estate, from: Resource, type: RegExp | string, ..
 
 type Lookup = ReadonlyMap<string, readonly Resource[]>;
 
-/** Finds the target of a link without a pass over all resources, of which a plan may have tens of thousands. */
+/** An index for resolving references without scanning all resources, of which a plan may have tens of thousands. */
 interface ResourceIndex {
   readonly byId: Lookup;
   readonly byAddress: Lookup;
-  /** By an address without its index: `aws_subnet.a` finds `aws_subnet.a[0]`. */
+  /** Resources by address without the instance index: `aws_subnet.a` finds `aws_subnet.a[0]`. */
   readonly byBlock: Lookup;
   readonly position: ReadonlyMap<Resource, number>;
 }
@@ -63,7 +63,7 @@ function indexBy(resources: readonly Resource[], listKeys: (resource: Resource) 
   return lookup;
 }
 
-/** The text before each occurrence of a separator. */
+/** Lists the text before each occurrence of a separator. */
 const listPrefixes = (text: string, separator: RegExp): string[] =>
   [...text.matchAll(separator)].map(({ index }) => text.slice(0, index));
 
@@ -76,7 +76,7 @@ const moduleAt = ({ configuration }: Estate, modules: readonly string[]): Tree =
 function referredTo(estate: Estate, modules: readonly string[], expression: Tree, seen: Set<Tree>): string[] {
   if (seen.has(expression)) return [];
   seen.add(expression);
-  // Beside `aws_subnet.a[0].id` stand `aws_subnet.a[0]` and `aws_subnet.a`.
+  // Terraform lists `aws_subnet.a[0]` and `aws_subnet.a` along with `aws_subnet.a[0].id`.
   const all = textsOf(expression.get("references"));
   const longest = all.filter((one) => !all.some((other) => other.startsWith(`${one}.`) || other.startsWith(`${one}[`)));
   return longest.flatMap((reference) => {
@@ -93,13 +93,13 @@ function referredTo(estate: Estate, modules: readonly string[], expression: Tree
   });
 }
 
-/** Asked for each of hundreds of machines, of as many attachments. */
+/** A cache, because hundreds of machines may each be looked up among as many attachments. */
 const pointers = remembered(
   (_: Estate) => new Map<string, (readonly [from: Resource, to: Resource])[]>(),
   new WeakMap(),
 );
 
-/** Those of a type whose attribute points to this one. */
+/** Finds the resources of a type whose attribute refers to `to`. */
 export function pointingTo(estate: Estate, to: Resource, type: RegExp, attribute: string): Resource[] {
   const known = pointers(estate);
   const key = [type, attribute, to.type].join();

@@ -1,31 +1,34 @@
 import { type Place, type Source, Unreadable } from "../../input/source/source.js";
 import { either, type Tree, treesOf } from "../../input/source/tree.js";
 
-/** One instance of a resource, as it is or will be. */
+/** One instance of a resource, existing or planned. */
 export interface Resource {
-  /** `module.db.aws_db_instance.this[0]`. */
+  /** The full address, such as `module.db.aws_db_instance.this[0]`. */
   readonly address: string;
   readonly type: string;
   readonly at: Place;
-  /** Not there in the lines of `plan -json`. */
+  /** The attribute values; absent in the output of `plan -json`. */
   readonly values: Tree;
-  /** Only looked up: others run it. */
+  /** Whether it is a data source, which is only looked up and is managed elsewhere. */
   readonly isData: boolean;
 }
 
-/** A plan or a state. */
+/** The resources of a Terraform plan or state. */
 export interface Estate {
   readonly resources: readonly Resource[];
-  /** Of a plan: the root module as it is written, and what happens to each resource. */
+  /** For a plan: the root module's configuration, and the planned change to each resource. */
   readonly configuration: Tree;
   readonly changes: readonly Tree[];
 }
 
 export const SHOW = "terraform plan -out tfplan && terraform show -json tfplan > tfplan.json";
 
-/** @throws Unreadable */
+/**
+ * Parses a Terraform plan or state in JSON.
+ * @throws UnreadableFileError
+ */
 export function estateOf(source: Source): Estate {
-  // The wrapper of GitHub's setup-terraform writes lines of its own around the JSON.
+  // The wrapper of the setup-terraform GitHub action writes its own lines around the JSON.
   const trees = treesOf({ ...source, text: source.text.replace(/^(\[command\]|::).*/gm, "") });
   const [root] = trees;
   if (!root) throw new Unreadable(source, "holds no plan and no state", SHOW);
@@ -81,7 +84,10 @@ const inState = (tree: Tree): Resource[] =>
       ),
     );
 
-/** What changes is named as a change, what stays as it is refreshed. */
+/**
+ * Parses a line of `plan -json`. A changed resource appears in a change message, and an unchanged one in a refresh
+ * hook.
+ */
 function inLine(line: Tree): Resource[] {
   const resource = either(line.get("change", "resource"), line.get("hook", "resource"));
   const [address, type = ""] = [resource.get("addr").text, resource.get("resource_type").text];
@@ -89,9 +95,9 @@ function inLine(line: Tree): Resource[] {
   return address ? [{ address, type, at: line.at, values: resource.get("values"), isData }] : [];
 }
 
-/** A block is a list of one in JSON. */
+/** Looks up an attribute through nested blocks, which Terraform's JSON represents as one-element lists. */
 export const within = (tree: Tree, ...path: readonly string[]): Tree =>
   path.reduce((block, key) => (block.items[0] ?? block).get(key), tree);
 
-/** Of a word or a list of them. */
+/** Returns the non-empty strings of a scalar or a list. */
 export const textsOf = (tree: Tree): string[] => [tree, ...tree.items].flatMap(({ text }) => text || []);

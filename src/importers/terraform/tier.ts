@@ -6,33 +6,36 @@ import { assumed, type Fields, type Finding, type Service, type Value } from "..
 import { bareNodes, spreadOver } from "../kubernetes/nodes.js";
 import type { Estate, Resource } from "./resources.js";
 
-/** Machines that a resource stands for, in words that all providers share. */
+/** The machines that a resource stands for, in provider-neutral terms. */
 export interface Tier {
-  /** "RDS database". */
+  /** A short description, such as "RDS database". */
   readonly what: string;
   readonly role: "machines" | "database" | "kubernetes";
-  /** Tiers that name the same are one service; the address of the resource unless told. */
+  /** Tiers with the same value form one service. Defaults to the resource's address. */
   readonly partOf?: string | undefined;
   readonly nodes: Value<number>;
-  /** Over which the nodes are dealt out; or how many there are, where the file does not name them; or none, where it cannot tell. */
+  /**
+   * The zones to which nodes are assigned in turn, their number if the file does not name them, or an empty list if it
+   * is unknown.
+   */
   readonly zones: readonly string[] | number;
-  /** What to write for a second node in another zone. */
+  /** What to write to get a second node in another zone. */
   readonly mend: string;
-  /** What holds once it has a second node. */
+  /** The fields that apply once there is a second node. */
   readonly failover?: Fields | undefined;
-  /** Its machines may be taken back at any time. */
+  /** Whether the provider may reclaim the machines at any time. */
   readonly isSpot?: boolean;
   readonly findings?: readonly Finding[];
 }
 
-/** By the types of a provider's resources. A text says why one is left out. */
+/** Readers by Terraform resource type. A reader returns a string to say why a resource is omitted. */
 export type Readers = Readonly<
   Record<string, (resource: Resource, estate: Estate, notes: Notes) => Tier | Tier[] | string>
 >;
 
 export const isOn = ({ text }: Tree): boolean => text === "true";
 
-/** One machine; those made by one `count` are taken for replicas. */
+/** Creates the tier of one machine. Machines created by the same `count` are treated as replicas. */
 export const machine = ({ address, at }: Resource, what: string, zones: readonly string[]): Tier => ({
   what,
   role: "machines",
@@ -42,11 +45,11 @@ export const machine = ({ address, at }: Resource, what: string, zones: readonly
   mend: "run a second one in another zone, behind a balancer",
 });
 
-/** The first of these sizes that is known. */
+/** Returns the first of these sizes that is set, or assumes 2. */
 export const sizeOf = (notes: Notes, ...sizes: readonly Tree[]): Value<number> =>
   notes.count(sizes.find(({ text }) => text)) ?? assumed(2, "2 nodes in a group whose size the file does not know");
 
-/** One node, or two where this setting asks for a standby. */
+/** Returns a node count of 1, or 2 if the setting enables a standby. */
 export const withStandby = ({ key, at }: Tree, has: boolean): Value<number> => ({ value: has ? 2 : 1, why: key, at });
 
 export const IN_STEP: Fields = { "replication.mode": { value: "sync", why: "the provider keeps the standby in step" } };
@@ -59,7 +62,10 @@ export const noBackups = ({ address }: Resource, { at }: Tree, change: string): 
   change,
 });
 
-/** @param named the zones that the file names anywhere: what is in zones without a name is taken to be in these. */
+/**
+ * Builds one service from its tiers.
+ * @param namedZones the zones named anywhere in the file. Unnamed zones are assumed to be these.
+ */
 export function serviceOf(name: string, tiers: readonly (Tier & Resource)[], named: readonly string[]): Service {
   const first = tiers[0]!;
   const { what, role, at, mend, failover } = first;

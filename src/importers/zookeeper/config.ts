@@ -35,7 +35,7 @@ function ensembleIn(all: readonly Entry[], isWhole: boolean, notes: Notes): Serv
       : { value: Math.max(1, voting.length), why: "servers that vote", at };
   const group = all.find(({ key }) => /^(group|weight)\./.test(key));
   if (group) notes.leaveOut(group.at, "groups and weights: a plain majority of the servers is taken");
-  // ZooKeeperServer.DEFAULT_TICK_TIME; the 2000 that most have is that of the sample file.
+  // The default is ZooKeeperServer.DEFAULT_TICK_TIME. The common 2000 comes from the sample file.
   const tickTime = notes.time(entries.get("tickTime"), "ms") ?? timeOf("tickTime", 3000, "ms");
   const missing = Object.entries({ initLimit: 10, syncLimit: 5 }).filter(
     ([key]) => isWhole && servers.value > 1 && !entries.has(key),

@@ -1,6 +1,7 @@
 import { DAY, HOUR } from "../units/time.js";
 
-// The Gregorian calendar in UTC. A moment is the seconds since 1970; a month is counted from January of the year 0.
+// Gregorian calendar arithmetic in UTC. A timestamp is in seconds since 1970; a month index counts from January of year
+// 0.
 
 const DAYS_BEFORE = [0, 31, 59, 90, 120, 151, 181, 212, 243, 273, 304, 334];
 
@@ -12,7 +13,9 @@ export function startOfMonth(month: number): number {
   return DAY * (365 * (year - 1970) + leapDays + DAYS_BEFORE[month % 12]!);
 }
 
-/** Month and day from 1; undefined where there is no such day. */
+/**
+ * Returns the timestamp of midnight on a date (month and day count from 1), or undefined if the date does not exist.
+ */
 export function startOfDay(year: number, month: number, day: number): number | undefined {
   if (!(month >= 1 && month <= 12 && day >= 1)) return undefined;
   const start = startOfMonth(12 * year + month - 1) + DAY * (day - 1);
@@ -27,10 +30,10 @@ export function monthOf(moment: number): number {
 
 const twoDigits = (number: number): string => String(Math.floor(number)).padStart(2, "0");
 
-/** 2024-03 */
+/** Formats a month index as `2024-03`. */
 export const monthText = (month: number): string => `${Math.floor(month / 12)}-${twoDigits((month % 12) + 1)}`;
 
-/** 2024-03-09T14:05:00Z */
+/** Formats a timestamp as `2024-03-09T14:05:00Z`. */
 export function momentText(moment: number): string {
   const month = monthOf(moment);
   const rest = moment - startOfMonth(month);
@@ -38,5 +41,5 @@ export function momentText(moment: number): string {
   return `${monthText(month)}-${twoDigits(rest / DAY + 1)}T${clock}Z`;
 }
 
-/** 2024-03-09 */
+/** Formats a timestamp as `2024-03-09`. */
 export const dayText = (moment: number): string => momentText(moment).slice(0, 10);

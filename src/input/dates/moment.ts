@@ -1,29 +1,29 @@
 import { DAY, HOUR } from "../units/time.js";
 import { startOfDay } from "./calendar.js";
 
-/** Of day, month and year, where all are numbers and the first is no year of four digits. */
+/** The possible orders of day, month and year in an all-numeric date that does not start with a four-digit year. */
 export const DATE_ORDERS = ["dmy", "mdy", "ymd"] as const;
 export type DateOrder = (typeof DATE_ORDERS)[number];
 
-/** What a text says of a moment, in seconds; a day or a time of day at least. */
+/** The parts of a parsed date and time, in seconds. At least one of `day` and `clock` (the time of day) is present. */
 export interface Moment {
-  /** Its midnight, since 1970. */
+  /** Midnight of the date, in seconds since 1970. */
   readonly day?: number;
   readonly clock?: number;
-  /** Ahead of UTC. */
+  /** The offset ahead of UTC. */
   readonly zone?: number;
 }
 
-/** Since 1970; without a zone it is taken for UTC. */
+/** Converts parsed parts to seconds since 1970. A time without a zone is taken as UTC. */
 export const secondsOf = ({ day = 0, clock = 0, zone = 0 }: Moment): number => day + clock - zone;
 
-/** How their names begin in English, German, French, Spanish, Italian, Portuguese and Dutch, accents left off. */
+/** Prefixes of the month names in English, German, French, Spanish, Italian, Portuguese and Dutch, without accents. */
 const MONTHS =
   "jan|ene|gen fe[bv] mar|maa|mr[tz] a[pbv]r ma[yig]|mei jun|juin|giu jul|juil|lug aug|aou|ago se[pt] o[cktu]t nov de[cz]|dic"
     .split(" ")
     .map((names) => new RegExp(`^(${names})`));
 
-/** Hours ahead of UTC. IST is left out, being three zones; CST is Chicago's. */
+/** UTC offsets in hours, by zone abbreviation. IST is omitted because it names three zones; CST means US Central. */
 const ZONES = new Map(
   Object.entries({
     ...{ z: 0, utc: 0, gmt: 0, wet: 0, west: 1, bst: 1, cet: 1, mez: 1, cest: 2, mesz: 2, eet: 2, eest: 3, msk: 3 },
@@ -37,7 +37,7 @@ const CLOCK =
 const LONGEST_TEXT = 80;
 const MOST_WORDS = 4;
 
-/** A day, a time of day or both, as people and programs write them; undefined where it is none. */
+/** Parses a date, a time of day or both, in common human and machine formats. Returns undefined for any other text. */
 export function parseMoment(written: string, order: DateOrder): Moment | undefined {
   if (written.length > LONGEST_TEXT) return undefined;
   const text = plain(written);
@@ -52,10 +52,13 @@ export function parseMoment(written: string, order: DateOrder): Moment | undefin
   return day === undefined ? undefined : { day, ...ofDay };
 }
 
-/** In some order, at least. */
+/** Parses a date and time, trying day-first order and then month-first. */
 export const anyMoment = (text: string): Moment | undefined => parseMoment(text, "dmy") ?? parseMoment(text, "mdy");
 
-/** Small letters without accents or remarks; 20240309T140500 with its signs, and 14.05 after a day with a colon. */
+/**
+ * Lowercases the text and strips accents and remarks. Adds separators to `20240309T140500`, and turns `14.05` after a
+ * date into `14:05`.
+ */
 const plain = (text: string): string =>
   text
     .normalize("NFKD")
@@ -67,13 +70,16 @@ const plain = (text: string): string =>
     .replace(/(?<=\d{4}):(?=\d\d:)/, " ")
     .replace(/(?<=^[\d./-]{6,10},? )\d\d?(\.\d\d){1,2}\b/, (clock) => clock.replaceAll(".", ":"));
 
-/** Tells a Unix time, which is in UTC, from a spreadsheet's serial day, which is local. */
+/** Distinguishes a Unix time, which is in UTC, from a spreadsheet serial date, which is local. */
 export const isUnixTime = (text: string): boolean => /^\d{9,}(\.\d+)?$/.test(text);
 
-/** The day on which 1970 begins, as spreadsheets count. */
+/** The spreadsheet serial date of 1970-01-01. */
 const SHEET_EPOCH = 25569;
 
-/** Seconds to nanoseconds since 1970, or a spreadsheet's days: whichever falls between 1990 and 2100. */
+/**
+ * Reads a number as a Unix time (seconds to nanoseconds) or a spreadsheet serial date, whichever falls between 1990 and
+ * 2100.
+ */
 function counted(count: number): Moment | undefined {
   const seconds = [count, count / 1e3, count / 1e6, count / 1e9, Math.round((count - SHEET_EPOCH) * DAY)].find(
     (one) => one > 6.3e8 && one < 4.1e9,
@@ -98,7 +104,7 @@ function dayIn(text: string, words: readonly string[], order: DateOrder): number
   const [a = "", b = "", c = ""] = numbers;
   const isYearFirst = a.length === 4 || order === "ymd";
   if (numbers.length === 2) {
-    // The last such word: a French Tuesday begins like March.
+    // Take the last match: the French for Tuesday (mardi) begins like March.
     const month = words.map((word) => MONTHS.findIndex((name) => name.test(word)) + 1).findLast(Boolean) ?? 0;
     if (a.length === 4) return dayOf(a, month, b);
     return b.length < 4 && /\d ?[-–/]+ ?\d/.test(text) && !/[a-z][-/]\d/.test(text) ? undefined : dayOf(b, month, a);
@@ -114,7 +120,7 @@ function dayOf(written: string, month: number, day: string): number | undefined 
   return year >= 1970 && year < 2100 ? startOfDay(year, month, Number(day)) : undefined;
 }
 
-/** The order in which most of some dates can be read; several where they do equally well and give other days. */
+/** Returns the date order under which the most texts parse. Returns several if they tie and give different dates. */
 export function ordersOf(texts: readonly string[]): DateOrder[] {
   const open = texts.filter((text) => /(?<![\d:./-])\d\d?([./ -]) ?\d\d?\1 ?\d\d/.test(text));
   const mayBeginWithYear = open.some((text) => /^\d\d-\d\d-\d\d\b/.test(text));
@@ -124,7 +130,7 @@ export function ordersOf(texts: readonly string[]): DateOrder[] {
   }));
   const most = Math.max(...tried.map(({ days }) => days.length));
   const best = tried.filter(({ days }) => days.length === most);
-  // Who writes dots puts the day first.
+  // Dates written with dots put the day first.
   const isSettled =
     open.every((text) => /\d\. ?\d+\./.test(text)) || new Set(best.map(({ days }) => days.join())).size === 1;
   return best.slice(0, isSettled ? 1 : undefined).map(({ order }) => order);

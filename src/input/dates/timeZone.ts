@@ -3,7 +3,7 @@ import { DAY, HOUR } from "../units/time.js";
 /** A time zone. Its rules come from the caller, as this layer has no time zone database. */
 export interface TimeZone {
   readonly name: string;
-  /** Seconds by which local time is ahead of UTC at a moment. */
+  /** Returns the seconds by which local time is ahead of UTC at a timestamp. */
   offsetAt(moment: number): number;
 }
 
@@ -11,7 +11,7 @@ export const UTC: TimeZone = { name: "UTC", offsetAt: () => 0 };
 
 const OFFSET = /^(?:UTC|GMT)? ?([+\u2212-])(0?\d|1[0-4])(?::?([0-5]\d)(?::(\d\d))?)?$/i;
 
-/** Parses an offset from UTC such as `+05:30` or `UTC-8`, in seconds; undefined if the text is none. */
+/** Parses a UTC offset such as `+05:30` or `UTC-8` into seconds. Returns undefined for any other text. */
 export function parseOffset(text: string): number | undefined {
   const [, sign, hours, minutes = 0, seconds = 0] = OFFSET.exec(text) ?? [];
   if (sign === undefined) return undefined;
@@ -25,12 +25,12 @@ export function findFixedZone(name: string): TimeZone | undefined {
   return offset === undefined ? undefined : { name, offsetAt: () => offset };
 }
 
-/** Converts a moment to the local wall-clock time, counted in seconds since 1970 like a moment. */
+/** Converts a timestamp to local wall-clock time, also counted in seconds since 1970. */
 export const toLocal = (zone: TimeZone, moment: number): number => moment + zone.offsetAt(moment);
 
 /**
- * Converts a local wall-clock time to a moment. Around a change of the clocks, a time that occurs twice is the first of the two,
- * and one that is skipped is read with the offset before the change.
+ * Converts a local wall-clock time to a timestamp. Around a daylight saving change, a repeated time resolves to its
+ * first occurrence, and a skipped time uses the offset from before the change.
  */
 export function toUtc(zone: TimeZone, local: number): number {
   const [before, after] = [zone.offsetAt(local - DAY), zone.offsetAt(local + DAY)];

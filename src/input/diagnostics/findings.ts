@@ -18,14 +18,14 @@ const EXPECTED: Readonly<Record<string, string>> = {
   tuple: "a list",
 };
 
-/** What zod found, in words for the person who wrote the scenario; one finding for each unknown key. */
+/** Converts zod issues into findings worded for the scenario's author. Each unknown key gets its own finding. */
 export function findings(
   issues: readonly Issue[],
   above: readonly PathPart[] = [],
   places: Places = () => [],
 ): Finding[] {
   const misnamed = new Set(issues.filter(({ code }) => code === "unrecognized_keys").map(placeOf));
-  // A block with a misspelt key is not also reported as lacking the right one of several.
+  // A block with a misspelled key is not also reported as missing one of its alternative keys.
   const kept = issues.filter((issue) => issue.code !== "custom" || !misnamed.has(placeOf(issue)));
   return kept
     .slice(0, MOST_PROBLEMS)
@@ -77,21 +77,27 @@ function worded(issue: Issue, path: readonly PathPart[], places: Places): Findin
   }
 }
 
-/** A point or a comma, and three digits after it: who writes so depends on the country. */
+/**
+ * Whether a number has a point or comma before exactly three digits: a decimal mark or a thousands separator, depending
+ * on the locale.
+ */
 const hasTwoMeanings = ({ expected, input }: z.core.$ZodIssueInvalidType): boolean =>
   (expected === "number" || expected === "int") && typeof input === "string" && ONE_OR_THOUSAND.test(input);
 
-/** "12.000" → "12, or 12000"; several signs can only divide thousands. */
+/**
+ * Lists the meanings of an ambiguous number: "12.000" → "12, or 12000". Repeated marks can only be thousands
+ * separators.
+ */
 const meanings = (text: string): string =>
   [text.replace(",", "."), text.replace(/[.,]/g, "")].map(Number).filter(Number.isFinite).join(", or ");
 
-/** `service:` and below it `need:2`, which is a text to YAML. */
+/** Detects `need:2` below `service:`, which YAML parses as a string instead of a mapping. */
 const lacksBlank = ({ expected, input }: z.core.$ZodIssueInvalidType): boolean =>
   expected === "object" && typeof input === "string" && /^[\w-]+:[^\s:/]/.test(input);
 
 /**
- * A key that does not belong here: written otherwise than here, or belonging elsewhere, or a slip of the pen; where none of these is
- * likely, nothing is suggested.
+ * Reports an unknown key as a spelling variant, a key that belongs elsewhere, or a typo. Suggests nothing if none of
+ * these is likely.
  */
 function unknownKey(key: string, path: readonly PathPart[], known: readonly string[], places: Places): Finding {
   const say = (message: string, suggestion?: string): Finding => ({
@@ -113,22 +119,25 @@ function unknownKey(key: string, path: readonly PathPart[], known: readonly stri
   return meant === undefined ? say(`unknown key; known here: ${known.join(", ")}`) : say("unknown key", meant);
 }
 
-/** A path that can be written as a key at the top: `objectives.rto`; in a list or under a name of one's own it would need more. */
+/**
+ * Matches a path that can be written as a top-level key, such as `objectives.rto`. A path through a list or a
+ * user-chosen name cannot.
+ */
 const PLAIN = /^\w+(?:\.\w+)+$/;
 
-/** Letters from which on a key can be told from its beginning. */
+/** The shortest known key that may be suggested as a prefix of an unknown one. */
 const LONG_ENOUGH = 3;
 
-/** Of `down-after-milliseconds`, as the software's own file has it, `downAfter`. */
+/** Finds the only known key that is a prefix of `key`: `downAfter` for the platform's own `down-after-milliseconds`. */
 function beginningOf(key: string, known: readonly string[]): string | undefined {
   const found = known.filter((other) => other.length >= LONG_ENOUGH && alike(key).startsWith(alike(other)));
   return found.length === 1 ? found[0] : undefined;
 }
 
-/** Where a key may stand in the whole document. */
+/** Returns every path in the document at which a key is allowed. */
 export type Places = (key: string) => readonly string[];
 
-/** Places named before it is only said how many more there are. */
+/** How many paths a message lists before it only counts the rest. */
 const MOST_PLACES = 3;
 
 function inWords(places: readonly string[]): string {
@@ -142,7 +151,7 @@ function tooSmall(origin: string, minimum: string, inclusive: boolean, input: un
   return `must be ${inclusive ? "at least" : "more than"} ${minimum}, not ${quote(input)}`;
 }
 
-/** The key that tells which of several blocks this is names none of them. */
+/** Reports a discriminated union whose discriminator matches no variant. */
 function unknownVariant(issue: Issue, path: readonly PathPart[]): Finding[] {
   const { options = [], discriminator = "" } = issue as { options?: readonly unknown[]; discriminator?: string };
   const known = options.map(String);
@@ -153,7 +162,7 @@ function unknownVariant(issue: Issue, path: readonly PathPart[]): Finding[] {
   ];
 }
 
-/** Of a choice such as "text or block" only the branch that fits what was written is worth reporting. */
+/** Reports a failed union such as "text or block", using only the branch that matches the type of the input. */
 function closestBranch(
   branches: readonly Issue[][],
   input: unknown,
@@ -171,7 +180,7 @@ function closestBranch(
   return [{ path, message: `must be ${forms.join(" or ")}, not ${quote(input)}` }];
 }
 
-/** What a branch of a choice would have taken. */
+/** Describes what a union branch would have accepted. */
 function formOf(issue: Issue): string | undefined {
   if (issue.code === "invalid_type") return EXPECTED[issue.expected];
   if (issue.code === "invalid_value") return `one of ${issue.values.join(", ")}`;

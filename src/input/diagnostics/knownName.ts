@@ -1,10 +1,14 @@
 import { nearest } from "./nearest.js";
 import { type Finding, type PathPart, quote } from "./problem.js";
 
-/** Of more names than this only the first are listed. */
+/** The maximum number of names that a message lists. */
 const LISTED = 50;
 
-/** A name that should be one of those given elsewhere: of a `what`, of which `none` says that there are not any. */
+/**
+ * Checks that `name` refers to one of the `names` defined elsewhere.
+ * @param noun the kind of thing that is named.
+ * @param none the text to show when `names` is empty.
+ */
 export function knownName(
   what: string,
   path: readonly PathPart[],

@@ -1,4 +1,6 @@
-/** What introduces a secret in a configuration file: `password=`, `requirepass `, `api_key: `, or any `ENV_VARIABLE=`. */
+/**
+ * Patterns that precede a secret in a config file: `password=`, `requirepass `, `api_key: `, or any `ENV_VARIABLE=`.
+ */
 const INTRODUCERS = [
   /(?:pass(?:word|wd|phrase)?|pwd|secret|token|credentials?|auth|(?:api|access|private)[-_]?key)["']?[\s=:]+(?=\S)/i,
   /[A-Z][A-Z\d_]{2}=(?=[^\s=])/,
@@ -7,8 +9,8 @@ const INTRODUCERS = [
 ];
 
 /**
- * Replaces whatever may be a credential in a user's text with `***`: the user and password of an address, and everything after a word
- * that introduces a secret. Returns the same text when it finds none.
+ * Replaces possible credentials in a user's text with `***`: the user and password of a URL, and everything after a
+ * word that introduces a secret. Returns the text unchanged if there are none.
  */
 export function maskSecrets(text: string): string {
   return INTRODUCERS.reduce((masked, introducer) => {
@@ -17,7 +19,7 @@ export function maskSecrets(text: string): string {
   }, maskUserInfo(text));
 }
 
-/** A password may contain any character, so everything between the first colon and the last `@` goes. */
+/** Masks everything between the first colon and the last `@`, because a password may contain any character. */
 function maskUserInfo(text: string): string {
   const [colon, at] = [text.indexOf(":"), text.lastIndexOf("@")];
   if (colon < 0 || at < colon) return text;

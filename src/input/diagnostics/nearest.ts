@@ -1,10 +1,10 @@
 const LONGEST = 40;
-/** Letters from which on a word may be another one cut short. */
+/** The shortest word that may be treated as an abbreviation of a candidate. */
 const CUT_SHORT = 3;
 
 /**
- * The candidate a person most likely meant by `word`, or undefined when none is close: a third of the letters differ, and it is not the
- * beginning of a single one.
+ * Returns the candidate most likely meant by `word`, for a "did you mean" suggestion. Returns undefined if more than a
+ * third of the letters differ from every candidate and `word` is not a prefix of exactly one.
  */
 export function nearest(word: string, candidates: readonly string[]): string | undefined {
   if (word.length > LONGEST) return undefined;
@@ -14,7 +14,7 @@ export function nearest(word: string, candidates: readonly string[]): string | u
   return alike(word, possible) ?? longer(word, possible);
 }
 
-/** A slip of the pen is in letters: who writes 1+1 does not mean n+1, nor node-9 node-3. */
+/** Lists the numbers in a word. They must match exactly: `1+1` is no typo for `n+1`, nor `node-9` for `node-3`. */
 const numbersIn = (word: string): readonly string[] => word.match(/\d+/g) ?? [];
 
 function longer(word: string, candidates: readonly string[]): string | undefined {
@@ -24,18 +24,21 @@ function longer(word: string, candidates: readonly string[]): string | undefined
 
 function alike(word: string, candidates: readonly string[]): string | undefined {
   let best: string | undefined;
-  // Of a single letter nothing is left once it is replaced.
+  // A one-letter word must match exactly, since one edit would replace all of it.
   let least = word.length < 2 ? 1 : Math.max(1, Math.floor(word.length / 3)) + 1;
   for (const candidate of candidates) {
     const distance = editDistance(word.toLowerCase(), candidate.toLowerCase());
-    // Of two as near a letter too many is likelier than a wrong one: "nodee" is node.
+    // On a tie, an extra letter is likelier than a wrong one: "nodee" means "node".
     const isBegun = best !== undefined && distance === least && word.toLowerCase().startsWith(candidate.toLowerCase());
     if (distance < least || isBegun) [best, least] = [candidate, distance];
   }
   return best;
 }
 
-/** Letters to insert, delete, replace or swap with their neighbour to turn `a` into `b` (optimal string alignment). */
+/**
+ * Returns the optimal string alignment (restricted Damerau–Levenshtein) distance: the insertions, deletions,
+ * substitutions and adjacent transpositions that turn `a` into `b`.
+ */
 export function editDistance(a: string, b: string): number {
   let before: number[] = [];
   let previous = Array.from({ length: b.length + 1 }, (_, j) => j);

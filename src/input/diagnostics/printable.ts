@@ -1,14 +1,16 @@
 /**
- * What a terminal obeys instead of showing it, what turns the direction of the text around it, and what is no letter, half a one
- * or none, so that XML cannot hold it. Tabs and ends of lines are what they look like.
+ * Matches terminal control characters, bidirectional overrides, and the lone surrogates and noncharacters that XML
+ * cannot hold. Tabs and line endings are allowed.
  */
 const OBEYED = /(?!\t|\r?\n)[\p{Cc}\p{Cs}\u202a-\u202e\u2066-\u2069\ufffe\uffff]/gu;
 
-/** Unicode has a picture of each of the first control characters, which stand in its own order. */
+/**
+ * The start of Unicode's Control Pictures block, which has a symbol for each C0 control character, in the same order.
+ */
 const PICTURES = 0x2400;
 const DELETE = 0x7f;
 
-/** A text that people gave as it may be shown: an escape code is seen, "␛[2J", and does nothing. */
+/** Makes user-supplied text safe to display: an escape sequence is shown as "␛[2J" instead of being executed. */
 export function printable(text: string): string {
   return text.replace(OBEYED, (letter) => {
     const code = letter.charCodeAt(0);
@@ -17,12 +19,15 @@ export function printable(text: string): string {
   });
 }
 
-/** JSON says the same with these letters written as their numbers. */
+/** Replaces unsafe characters in JSON text with `\u` escapes, which leaves its value unchanged. */
 export function printableJson(json: string): string {
   return json.replace(OBEYED, (letter) => `\\u${letter.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }
 
-/** The same answer with all its texts and keys printable; the answer itself where they are. Parts that are one stay one. */
+/**
+ * Applies `escapeControlChars` to every string and key of a result. Returns the result itself if nothing needs
+ * escaping. Shared references stay shared.
+ */
 export function printableAnswer<T>(answer: T): T {
   return hasObeyed(answer, new Set()) ? (cleaned(answer, new Map()) as T) : answer;
 }
@@ -44,7 +49,7 @@ function cleaned(part: unknown, done: Map<unknown, unknown>): unknown {
   return copy;
 }
 
-/** Lists and records; numbers in typed arrays and what has methods of its own stay as they are. */
+/** Whether a value is an array or a plain object. Typed arrays and class instances are left alone. */
 function isTree(part: unknown): part is object {
   if (typeof part !== "object" || part === null) return false;
   return Array.isArray(part) || [Object.prototype, null].includes(Object.getPrototypeOf(part));

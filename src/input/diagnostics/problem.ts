@@ -1,38 +1,41 @@
-/** Something wrong in what a person wrote: where, what, and what they may have meant. */
+/** An error in the user's input, with its source location, a message and possibly a suggestion. */
 export interface Problem {
-  /** The file as the person named it, or the flag ("--nodes"). */
+  /** The file as the user named it, or the flag ("--nodes"). */
   readonly file: string;
-  /** Line and column, from 1; absent for a flag. */
+  /** The line and column count from 1 and are absent for a flag. */
   readonly line?: number | undefined;
   readonly column?: number | undefined;
-  /** Dotted path of the field, "" for the whole file. */
+  /** The dotted path of the field, or "" for the whole file. */
   readonly path: string;
-  /** What stands there; absent where nothing does, or nothing can be read. */
+  /** The offending value; absent if it is missing or unreadable. */
   readonly value?: unknown;
   readonly message: string;
   /** What to write instead. */
   readonly suggestion?: string | undefined;
 }
 
-/** A problem as found by a check, before it is known where the field stands in the file. */
+/** A problem reported by a check, before its field path is resolved to a source location. */
 export interface Finding {
   readonly path: readonly PathPart[];
   readonly message: string;
   readonly suggestion?: string | undefined;
-  /** Something that could stand there, where nothing tells what was meant. */
+  /** An example of a valid value, for when the intended one cannot be guessed. */
   readonly example?: string | undefined;
-  /** "key" when the key itself is wrong, "value" (the default) when what it holds is. */
+  /** Whether the key or its value (the default) is at fault. */
   readonly at?: "key" | "value";
-  /** Other parts that were read to find this: while one of them is malformed it would only be an echo. */
+  /**
+   * Other parts of the document that the check read. If one of them is malformed, this finding is only a follow-on
+   * error.
+   */
   readonly reads?: readonly string[] | undefined;
 }
 
 export type PathPart = string | number;
 
-/** Nobody mends more at a time, and a hostile text could have a million. */
+/** The maximum number of problems reported. Nobody fixes more at once, and hostile input could produce a million. */
 export const MOST_PROBLEMS = 100;
 
-/** One line of text: `file:line:col path: message; try "…"`. */
+/** Formats a problem as one line: `file:line:col path: message; try "…"`. */
 export function formatProblem(problem: Problem): string {
   const place = problem.line === undefined ? problem.file : `${problem.file}:${problem.line}:${problem.column ?? 1}`;
   const path = problem.path === "" ? "" : ` ${problem.path}`;
@@ -40,17 +43,17 @@ export function formatProblem(problem: Problem): string {
   return `${place}${path}: ${problem.message}${advice}`;
 }
 
-/** In the order of the text; flags, which have no line, come first. */
+/** Orders problems by line and column. Flags have no line and come first. */
 export function byPosition(a: Problem, b: Problem): number {
   return (a.line ?? 0) - (b.line ?? 0) || (a.column ?? 0) - (b.column ?? 0);
 }
 
-/** `["nodeClasses", 0, "count"]` as people write it: `nodeClasses[0].count`. */
+/** Formats `["nodeClasses", 0, "count"]` as `nodeClasses[0].count`. */
 export function pathText(path: readonly PathPart[]): string {
   return path.map((part, i) => (typeof part === "number" ? `[${part}]` : i === 0 ? part : `.${part}`)).join("");
 }
 
-/** A value quoted for a message, cut when long; control characters are shown, not printed. */
+/** Quotes a value for a message, truncating long ones and escaping control characters. */
 export function quote(value: unknown): string {
   if (value === null) return "nothing";
   const text = typeof value === "string" ? value : (JSON.stringify(value) ?? String(value));

@@ -27,7 +27,9 @@ export function findValueWarning(
   return value === 1 && "value" in quantity(getSource()) ? undefined : parsed.warning;
 }
 
-/** Keys whose times are usually days or more. `every` is one, except for things that repeat within minutes. */
+/**
+ * Keys whose durations are usually days or more. This includes `every`, except for things that repeat within minutes.
+ */
 const LONG_TIME = /^(?:life|every|horizon|warmup|reorder|work)$/;
 const REPEATS_OFTEN = /^(?:heartbeat|check|checkpoints|logs|snapshots|batch|backup|experiment)$/;
 

@@ -13,14 +13,14 @@ import { weibull } from "../../kernel/distributions/weibull.js";
 import { formatDuration } from "../units/duration.js";
 import type { LawBlock, LawNotation } from "./lawNotation.js";
 
-/** The kernel's law for a notation that validation has accepted. */
+/** Builds the kernel distribution for a validated notation. */
 export function lawOf(notation: LawNotation): Law {
   if (notation === "immediate" || notation === 0) return immediate();
   if (typeof notation === "number") return deterministic({ value: notation });
   return lawOfBlock(notation);
 }
 
-/** The law of a life: a bare duration is the mean of an exponential. */
+/** Builds a time-to-failure distribution. A bare duration is the mean of an exponential distribution. */
 export function lifeOf(notation: LawNotation): Law {
   return typeof notation === "number" ? exponential({ mean: notation }) : lawOf(notation);
 }
@@ -43,8 +43,8 @@ function lawOfBlock(of: LawBlock): Law {
 }
 
 /**
- * Detection by heartbeats every H, dead after k misses counted from the last beat seen: a failure falls anywhere
- * between two beats, so the delay is kH − U(0, H), uniform from (k−1)H to kH.
+ * Builds the detection delay for heartbeats every H, with a node declared dead after k misses counted from the last
+ * beat received. A failure falls anywhere between two beats, so the delay is kH − U(0, H): uniform from (k−1)H to kH.
  */
 function lawOfHeartbeat({ every, misses }: { every: number; misses: number }): Law {
   return between((misses - 1) * every, misses * every);
@@ -73,7 +73,7 @@ function lawOfHyperexponential({ mean, cv, branches }: NonNullable<LawBlock["hyp
   return cv === 1 ? exponential({ mean }) : hyperexponentialFromMoments({ mean, cv });
 }
 
-/** A law in words for a report: "lognormal, mean 30 s, sigma 0.5". */
+/** Describes a distribution for a report: "lognormal, mean 30 s, sigma 0.5". */
 export function describeLaw(notation: LawNotation): string {
   if (notation === "immediate") return "at once";
   if (typeof notation === "number") return `exactly ${formatDuration(notation)}`;
@@ -108,7 +108,9 @@ function parameter(name: string, value: number): string {
   return TIMES.has(name) ? formatDuration(value) : String(value);
 }
 
-/** The law of a life in words; a bare duration is the mean of an exponential. */
+/**
+ * Describes a time-to-failure distribution for a report. A bare duration is the mean of an exponential distribution.
+ */
 export function describeLife(notation: LawNotation): string {
   return describeLaw(typeof notation === "number" ? { exponential: notation } : notation);
 }

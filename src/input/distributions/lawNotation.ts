@@ -6,7 +6,10 @@ import { parseDuration } from "../units/duration.js";
 import { type Parsed, stripBound } from "../units/quantity.js";
 import { parseRate } from "../units/rate.js";
 
-/** A law as written, units resolved to seconds: a bare duration, a word, or one kind with its parameters. */
+/**
+ * A distribution as written in a scenario, with units resolved to seconds: a bare duration, `immediate`, or one family
+ * with its parameters.
+ */
 export type LawNotation = number | "immediate" | LawBlock;
 
 export interface LawBlock {
@@ -34,7 +37,9 @@ export interface LawBlock {
   heartbeat?: { every: number; misses: number } | undefined;
 }
 
-/** Reads `30s` or `immediate`. How often something ends says how long it lasts on average, and that it has a law. */
+/**
+ * Parses `30s` or `immediate`. A rate is rejected, with a suggestion to write an exponential distribution of that rate.
+ */
 function parseBareLaw(text: string): Parsed<number | "immediate"> {
   if (/^\s*immediate\s*$/i.test(text)) return { value: "immediate" };
   const time = parseDuration(text);
@@ -44,7 +49,7 @@ function parseBareLaw(text: string): Parsed<number | "immediate"> {
   return { message, suggestion: /[,:#{}[\]]/.test(text) ? undefined : `{exponential: {rate: ${text.trim()}}}` };
 }
 
-/** Reads the mean of a life, `30y`, or how often it ends, `2.9%/y`, into the mean. */
+/** Parses a mean time to failure (`30y`) or a failure rate (`2.9%/y`) into the mean, in seconds. */
 function parseBareLife(written: string): Parsed<number> {
   // Datasheets give an MTBF as a lower bound.
   const text = stripBound(written, "lower");
@@ -55,9 +60,9 @@ function parseBareLife(written: string): Parsed<number> {
 const bareLaw = quantity(parseBareLaw, "duration or law", "string", "30s");
 const bareLife = quantity(parseBareLife, "duration or law", "string", "30y");
 
-/** Shapes outside these bounds describe nothing that fails. */
+/** A shape parameter. Values outside these bounds describe no real failure process. */
 const shape = z.number().min(0.05).max(100);
-/** A length of time that a law can have on average: more than nothing. */
+/** Schema of a duration greater than zero, such as the mean of a distribution. */
 export const span = duration.refine((seconds) => seconds > 0, "must be longer than nothing");
 const inner: z.ZodType<LawNotation> = z.lazy(() => law);
 
@@ -123,26 +128,29 @@ const lawBlock = block({
   )
   .meta({ id: "lawKind", minProperties: 1, maxProperties: 1 });
 
-/** The same for what must take some time: a fault that comes back at once would never let time go on. */
+/**
+ * A distribution block that is not always zero. A fault that recurred immediately would stop simulated time from
+ * advancing.
+ */
 const lastingBlock = lawBlock.refine(
   ({ deterministic, uniform, empirical }) =>
     deterministic !== 0 && uniform?.[1] !== 0 && !empirical?.every((seconds) => seconds === 0),
   "must be longer than nothing",
 );
 
-/** How long something lasts. A bare duration means exactly that long. */
+/** Schema of the distribution of a duration. A bare duration is deterministic. */
 export const law: z.ZodType<LawNotation> = z
   .union([bareLaw, lawBlock])
   .meta({ id: "law", description: "How long something lasts: 30s means exactly that; or a law, {exponential: 8h}." });
 
-/** The same for what must take some time. */
+/** Schema of the distribution of a duration that is not always zero. A bare duration is deterministic. */
 export const lasting: z.ZodType<LawNotation> = z
   .union([bareLaw.refine((is) => typeof is === "number" && is > 0, "must be longer than nothing"), lastingBlock])
   .meta({ id: "lasting", description: "How long something lasts, more than nothing: 30d means exactly that." });
 
 /**
- * The life of a part, or the time between shocks: a law, where (the one exception) a bare duration is the mean of an
- * exponential life, because nobody's server fails after exactly 30 years.
+ * Schema of a time to failure or a time between shocks. Here alone a bare duration is the mean of an exponential
+ * distribution, because no server fails after exactly 30 years.
  */
 export const life: z.ZodType<LawNotation> = z
   .union([bareLife.refine((seconds) => seconds > 0, "must be longer than nothing"), lastingBlock])
@@ -152,7 +160,7 @@ export const life: z.ZodType<LawNotation> = z
       "Time until it fails. Here a bare duration (30y) is the mean of an exponential life, and so is a rate (2.9%/y).",
   });
 
-/** The keys that are there, sorted. */
+/** Returns the keys that have a value, sorted and joined by spaces. */
 function given(of: object): string {
   return Object.keys(omitUndefined(of)).sort().join(" ");
 }

@@ -9,19 +9,19 @@ import { alike } from "./keys.js";
 import { type Scalars, scalarAsMeant } from "./scalars.js";
 
 /**
- * Names that are known although a field takes any text, by all their writings: by the key that holds them, or that holds the block whose keys
- * they are.
+ * Known names for fields that accept any text, as maps from folded spelling to canonical name. Indexed by the key of
+ * the field, or by the key of the block whose keys are the names.
  */
 export type KnownNames = Readonly<Record<string, ReadonlyMap<string, string>>>;
 
-/** A document in the spelling of its schema. */
+/** A document rewritten in the canonical spelling of its schema. */
 export interface Meant {
   readonly data: unknown;
-  /** What has more than one meaning; their paths are as written. */
+  /** Errors for ambiguous input. Their paths use the source spelling. */
   readonly findings: readonly Finding[];
-  /** Values that are accepted but may not mean what their author meant. Their paths are in the spelling of the schema. */
+  /** Values that are accepted but may not mean what their author meant. Their paths use the canonical spelling. */
   readonly warnings: readonly Finding[];
-  /** The path of something as it was written. */
+  /** Converts a canonical path back to the path as spelled in the source. */
   written(path: readonly PathPart[]): readonly PathPart[];
 }
 
@@ -29,15 +29,16 @@ interface Reading {
   readonly names: KnownNames;
   readonly found: Finding[];
   readonly warnings: Finding[];
-  /** By the path in the new spelling: the key that was written there, or null where there was none of its own. */
+  /** Maps a canonical path to the key written in the source, or to null if normalization added that level. */
   readonly places: Map<string, PathPart | null>;
   textOf(path: readonly PathPart[], value: unknown, isQuantity: boolean): string;
 }
 
 /**
- * Puts a document into the spelling of its schema: keys and known words in other letters or under another name, numbers and flags as
- * text, one thing where a list of it may stand. Only what has a single meaning is touched; the rest is for the schema to refuse.
- * @param textOf what was written where there is now a value that is no text.
+ * Normalizes a document to the spelling of its schema. Resolves case variants and synonyms of keys and known words,
+ * converts numbers and booleans given as text, and wraps a single item where a list is expected. Only unambiguous input
+ * is changed; the schema rejects the rest.
+ * @param getSourceText returns the source text of a value that was parsed as a non-string.
  */
 export function asMeant(
   schema: z.core.$ZodType,
@@ -105,14 +106,14 @@ function readScalar(reading: Reading, scalars: Scalars, data: unknown, path: rea
   return scalarAsMeant(scalars, data, path, () => reading.textOf(path, data, scalars.quantity !== undefined));
 }
 
-/** The known name of a field that is the same word. */
+/** Returns the canonical spelling of a field's known name, or undefined if it is unknown or already canonical. */
 function nameOf(names: KnownNames, field: string, data: unknown): string | undefined {
   if (!Object.hasOwn(names, field) || typeof data !== "string") return undefined;
   const known = names[field]!;
   return [...known.values()].includes(data) ? undefined : known.get(alike(data));
 }
 
-/** The same list or block where nothing in it is spelt otherwise. */
+/** Returns the original list or block if normalization changed nothing in it. */
 function changed<T extends object>(data: T, meant: T): T {
   const before = Object.entries(data);
   const after = Object.entries(meant);
@@ -122,7 +123,7 @@ function changed<T extends object>(data: T, meant: T): T {
     : meant;
 }
 
-/** Of several blocks the one that is meant: by the key that tells them apart, or else the one with most of the keys. */
+/** Selects a block of a union by its discriminator, or else by the most matching keys. */
 function blockFor(blocks: readonly Block[], data: object): Block | undefined {
   if (blocks.length < 2) return blocks[0];
   const keys = Object.keys(data).map(alike);
@@ -168,14 +169,17 @@ function recordOf(
   for (const [key, value] of Object.entries(data)) {
     const known = nameOf(reading.names, field, key) ?? key;
     if (!admit(reading, meant, path, key, known)) continue;
-    // An empty entry of a list of names says that it is there.
+    // A name with an empty value still declares that entry.
     const said = value === null && formsOf(schema).blocks.length > 0 ? {} : value;
     put(meant, known, partOf(reading, schema, said, [...path, known], known));
   }
   return changed(data, meant);
 }
 
-/** Keeps where a key was written; false where another one has said the same. */
+/**
+ * Records the source spelling of a key. Reports a finding and returns false if another key already normalized to the
+ * same name.
+ */
 function admit(
   { places, found }: Reading,
   meant: object,
@@ -197,17 +201,20 @@ function admit(
   return true;
 }
 
-/** As an own property, whatever the name. */
+/** Sets an own property, even one named `__proto__`. */
 function put(block: object, key: string, value: unknown): void {
   Object.defineProperty(block, key, { value, enumerable: true, configurable: true, writable: true });
 }
 
-/** Blocks that only gather what is said: an empty one is none. */
+/** Blocks that only group other keys, so that an empty one equals an absent one. */
 const GATHERING: ReadonlySet<string> = new Set([
   ...["service", "objectives", "prices", "data", "constraints", "settings", "faults", "after", "link"],
 ]);
 
-/** What a key with nothing after it says: nothing, unless an empty block would say something. */
+/**
+ * Normalizes a key that has no value. An optional key is dropped, with a finding if `{}` would have a meaning of its
+ * own.
+ */
 function nothingSaid(
   { found, places }: Reading,
   schema: z.core.$ZodType,

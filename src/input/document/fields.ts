@@ -17,12 +17,12 @@ export type QuantityParser = (text: string) => Parsed<unknown>;
 
 const parsers = new WeakMap<object, QuantityParser>();
 
-/** The parser of a quantity field, by the definition of the field's input schema. */
+/** Finds the parser of a quantity field by the zod definition of its input schema. */
 export const findParser = (definition: object): QuantityParser | undefined => parsers.get(definition);
 
 /**
- * A field that holds a quantity as text; validation turns it into a number in base units. `type` is what the published
- * JSON Schema says of it.
+ * Creates the schema of a field that holds a quantity as text. Validation converts it to a number in base units.
+ * @param type the type given in the published JSON Schema.
  */
 export function quantity<T>(
   parse: (text: string) => Parsed<T>,
@@ -64,7 +64,7 @@ export const data = quantity(parseData, "amount of data", "string", "500GB");
 export const distance = quantity(parseDistance, "distance", "string", "600km");
 export const dataRate = quantity(parseDataRate, "flow of data", "string", "100MB/s");
 
-/** A number of repair crews; as many as there are nodes is +Infinity. */
+/** Schema of a number of repair crews. `unlimited` becomes +Infinity. */
 export const crews = quantity(
   (text): Parsed<number> => {
     if (text === "unlimited") return { value: Number.POSITIVE_INFINITY };
@@ -76,16 +76,22 @@ export const crews = quantity(
   "1",
 );
 
-/** The published schema calls for an exact bound; zod's own messages are reworded in `findings.ts`. */
+/**
+ * Schema of an integer ≥ 1. The bound is inclusive for the published JSON Schema; `zodIssues.ts` rewords zod's
+ * messages.
+ */
 export const count = z.int().min(1);
 export const positive = z.number().positive();
 
-/** A block with these keys and no others. */
+/** Creates the schema of an object with exactly these keys. */
 export function block<S extends z.ZodRawShape>(shape: S) {
   return z.strictObject(shape, { error: knowing(Object.keys(shape)) });
 }
 
-/** The message of an unknown key carries the known ones, for "did you mean"; that of a word instead of a block the key it may belong to. */
+/**
+ * Creates a zod error map that passes data for suggestions in the message: the known keys for an unknown key, or the
+ * identifying key for a string given instead of a block.
+ */
 export const knowing =
   (keys: readonly string[]) =>
   (issue: z.core.$ZodRawIssue): string | undefined => {
@@ -93,10 +99,10 @@ export const knowing =
     return issue.code === "invalid_type" && typeof issue.input === "string" && isName(keys[0]!) ? keys[0] : undefined;
   };
 
-/** Does a key say by itself what a block is about? */
+/** Whether a key identifies its block by itself, so that a bare string can be shorthand for the block. */
 export const isName = (key: string): boolean => key === "name" || key === "kind";
 
-/** A schema that is made when a document first needs it: all others are made at every start. */
+/** Defers building a schema until a document first needs it. All other schemas are built at every startup. */
 export function whenMet<Schema extends z.ZodType>(make: () => Schema): z.ZodLazy<Schema> {
   let made: Schema | undefined;
   return z.lazy(() => (made ??= make()));

@@ -3,35 +3,35 @@ import { getOrCompute } from "../../kernel/remembered.js";
 import { findParser, type QuantityParser } from "./fields.js";
 import { calledIn, type OtherNames, writingsOfKeys, writingsOfWords } from "./synonyms.js";
 
-/** What a field takes, whatever its schema is made of: the branches of a choice side by side. */
+/** The forms of input that a field accepts, with the branches of unions merged. */
 export interface Forms {
-  /** Fixed words and numbers, by all their writings. */
+  /** Literal words and numbers, by folded spelling and synonym. */
   readonly words: ReadonlyMap<string, unknown>;
   readonly blocks: readonly Block[];
-  /** A block whose keys are free: the schema of what they hold. */
+  /** The value schema, if the field accepts a block with arbitrary keys. */
   readonly record: z.core.$ZodType | undefined;
-  /** A list: the schema of its entries. */
+  /** The element schema, if the field accepts a list. */
   readonly list: z.core.$ZodType | undefined;
-  /** Text with a meaning of its own, such as a quantity: its parser. */
+  /** The parser, if the field accepts text with its own syntax, such as a quantity. */
   readonly quantity: QuantityParser | undefined;
   readonly text: boolean;
   readonly number: "whole" | "any" | undefined;
   readonly flag: boolean;
-  /** Takes it any word, number or flag at all, or only blocks and lists? */
+  /** Whether the field accepts any scalar at all, and not only blocks and lists. */
   readonly any: boolean;
 }
 
 export interface Block {
   readonly shape: Readonly<Record<string, z.core.$ZodType>>;
-  /** The keys by all their writings. */
+  /** The canonical keys, by folded spelling and synonym. */
   readonly keys: ReadonlyMap<string, string>;
-  /** Of several blocks that one key tells apart: which key that is. */
+  /** The discriminator key, if the block is a variant of a discriminated union. */
   readonly told: string | undefined;
 }
 
 const known = new WeakMap<z.core.$ZodType, Forms>();
 
-/** Looked at once for each schema: a plan reads hundreds of documents. */
+/** Returns the forms that a schema accepts. Cached per schema, because a plan parses hundreds of documents. */
 export function formsOf(schema: z.core.$ZodType): Forms {
   return getOrCompute(known, schema, () => formsIn([...branchesOf(schema)]));
 }
@@ -41,7 +41,7 @@ interface Branch {
   readonly told: string | undefined;
 }
 
-/** The plain schemas that one is made of, without the wrappings that change nothing about what may be written. */
+/** Yields the leaf schemas inside unions and inside wrappers that do not affect which input is accepted. */
 function* branchesOf(schema: z.core.$ZodType, told?: string): Generator<Branch> {
   const { def } = (schema as z.core.$ZodTypes)._zod;
   if (def.type === "optional") yield* branchesOf(def.innerType, told);

@@ -1,6 +1,6 @@
 /**
- * A word in one writing: without blanks, dashes, underscores, slashes and capitals, in letters of ordinary width, and without the comma
- * or full stop that ends it by habit. Signs that carry meaning, as in n+1, stay.
+ * Folds a word for comparison: lowercases it, normalizes character width, and removes spaces, dashes, underscores,
+ * slashes and trailing punctuation. Meaningful symbols, as in `n+1`, stay.
  */
 export const alike = (word: string): string =>
   word

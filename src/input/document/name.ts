@@ -3,8 +3,8 @@ import { z } from "zod";
 const LONGEST = 200;
 
 /**
- * What people call a part of theirs: any line of text. Control characters would move about on a terminal, and more letters than this are
- * a mistake.
+ * Schema of a user-chosen name: one line of text. Control characters would disturb a terminal, and a longer text is a
+ * mistake.
  */
 export const name = z
   .string()

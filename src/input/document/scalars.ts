@@ -17,21 +17,24 @@ const FLAGS: Readonly<Record<string, boolean>> = {
   off: false,
   n: false,
 };
-/** One, or a thousand? It depends on where one learnt to write. */
+/** Matches a number such as `1.000` or `1,000`, which is one or a thousand depending on the locale. */
 export const ONE_OR_THOUSAND = /^[+-]?[1-9]\d{0,2}[.,]\d{3}$/;
-/** A count such as `2.000`, which release 0.1.0 read as 2. */
+/** Matches a count such as `2.000`, which release 0.1.0 read as 2. */
 export const THREE_ZEROS = /^[1-9]\d{0,2}\.000$/;
-/** Words that stand in place of a quantity. */
+/** Keywords that are accepted in place of a quantity. */
 const OF_QUANTITIES = writingsOfWords(["immediate", "unlimited"]);
 
-/** A word, a number or a flag as the field has it; the same where nothing else is meant, or it is not clear what. */
+/**
+ * Converts a word, number or boolean to the form that the field expects. Returns it unchanged if no conversion applies
+ * or it is ambiguous.
+ */
 export function scalarAsMeant(
   { words, quantity, text, number, flag }: Scalars,
   given: unknown,
   path: readonly PathPart[],
   written: () => string,
 ): unknown {
-  // Who writes JSON all day ends lines of YAML with a comma.
+  // People used to JSON end YAML lines with a comma.
   const data = typeof given === "string" && !text ? given.replace(/[,;]\s*$/, "") : given;
   const word = words.size > 0 ? words.get(alike(String(data))) : undefined;
   if (word !== undefined) return word;

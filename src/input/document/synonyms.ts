@@ -1,10 +1,10 @@
 import type { z } from "zod";
 import { alike } from "./keys.js";
 
-/** Other names that people have for a word, by the word. */
+/** Synonyms, by canonical word. */
 export type OtherNames = Readonly<Record<string, readonly string[]>>;
 
-/** Other names that people have for a key; each holds only where the key may stand. */
+/** Synonyms of keys. Each applies only where its key is allowed. */
 const KEYS: OtherNames = {
   life: ["MTBF", "MTTF", "mean time between failures", "mean time to failure"],
   repair: ["MTTR", "mean time to repair"],
@@ -20,8 +20,8 @@ const KEYS: OtherNames = {
 };
 
 /**
- * Other names that people have for a word; each holds only where the word may stand. Failure modes have none: a name of one's own is a mode
- * of its own.
+ * Synonyms of values. Each applies only where its value is allowed. Failure modes have none, because any new name
+ * defines a new mode.
  */
 const WORDS: OtherNames = {
   hot: ["hot standby"],
@@ -43,7 +43,9 @@ const inOneWriting = (table: OtherNames): ReadonlyMap<string, readonly string[]>
 const ofKeys = inOneWriting(KEYS);
 const ofWords = inOneWriting(WORDS);
 
-/** All the writings that lead to one of some words, each to the word itself; what is written alike goes before other names. */
+/**
+ * Maps each folded spelling and synonym to its canonical word. A word's own spelling takes precedence over a synonym.
+ */
 function writings<W>(words: readonly W[], others: ReadonlyMap<string, readonly string[]>): ReadonlyMap<string, W> {
   const known = new Map(words.flatMap((word) => (others.get(String(word)) ?? []).map((other) => [other, word])));
   for (const word of words) known.set(alike(String(word)), word);
@@ -51,17 +53,20 @@ function writings<W>(words: readonly W[], others: ReadonlyMap<string, readonly s
 }
 
 export const writingsOfKeys = (keys: readonly string[]): ReadonlyMap<string, string> => writings(keys, ofKeys);
-/** `others`: names that these words have besides. */
+/**
+ * Maps each folded spelling and synonym of the allowed values to the canonical value.
+ * @param synonyms additional synonyms for these values.
+ */
 export const writingsOfWords = <W>(words: readonly W[], others: OtherNames = {}): ReadonlyMap<string, W> =>
   writings(words, new Map([...ofWords, ...inOneWriting(others)]));
 
 const ofSchemas = new WeakMap<object, OtherNames>();
 
-/** A schema of words that people have other names for, known to those whose words they are. */
+/** Attaches synonyms to a schema of literal words, so that the module that owns the words can declare them. */
 export function alsoCalled<Schema extends z.ZodType>(schema: Schema, others: OtherNames): Schema {
   ofSchemas.set(schema._zod.def, others);
   return schema;
 }
 
-/** The other names that came with a schema, by its definition. */
+/** Finds the synonyms attached by `attachSchemaSynonyms`, by the schema's zod definition. */
 export const calledIn = (definition: object): OtherNames | undefined => ofSchemas.get(definition);

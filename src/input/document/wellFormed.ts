@@ -2,7 +2,7 @@ import type { PathPart } from "../diagnostics/problem.js";
 
 type Path = readonly PathPart[];
 
-/** What takes the place of a malformed entry of an experiment's lists, so that the others keep their numbers. */
+/** Valid replacements for malformed entries of an experiment's lists, so that the other entries keep their indexes. */
 const STAND_INS: Readonly<Record<string, unknown>> = {
   faults: { at: "0s", kind: "stop" },
   thresholds: "errorRate == 0",
@@ -10,8 +10,8 @@ const STAND_INS: Readonly<Record<string, unknown>> = {
 };
 
 /**
- * The part of a document that cannot be checked further when something in it is malformed: a whole block, but of an
- * experiment only the key or the entry of a list, and of a stack only the field of a service.
+ * Returns the part of a document that cannot be checked further after an error at `path`. This is the top-level block,
+ * except in an experiment (the key or list entry) and in a stack (the field of the service).
  */
 export function partOf(path: Path): Path {
   if (path[0] === "stack") return path.slice(0, 4);
@@ -19,9 +19,9 @@ export function partOf(path: Path): Path {
   return path.slice(0, Object.hasOwn(STAND_INS, path[1] ?? "") ? 3 : 2);
 }
 
-/** A document without some of its parts; what it cannot do without is replaced by something that nothing is wrong with. */
+/** Returns a copy of a document without the given parts. Required parts are replaced by valid placeholders. */
 export function withoutParts(data: unknown, parts: readonly Path[]): unknown {
-  // Whole keys go at once, as there may be thousands.
+  // Top-level keys are removed in one pass, because there may be thousands.
   const keys = new Set(parts.filter((part) => part.length === 1).map(([key]) => key));
   const within = parts.filter((part) => part.length !== 1);
   return within.reduce((rest: unknown, part) => replaced(rest, part, standInFor(part)), withoutKeys(data, keys));
@@ -37,7 +37,7 @@ function standInFor([, list = "", entry]: Path): unknown {
   return list === "faults" ? [STAND_INS.faults] : undefined;
 }
 
-/** A copy with something else at a path; nothing there where `by` is undefined. */
+/** Returns a copy with the value at a path replaced, or removed if `replacement` is undefined. */
 function replaced(data: unknown, [key, ...below]: Path, by: unknown): unknown {
   if (key === undefined) return by;
   if (Array.isArray(data)) return data.map((entry, i) => (i === key ? replaced(entry, below, by) : entry));

@@ -1,29 +1,30 @@
 import type { Interval } from "../../kernel/statistics/interval.js";
 
-/** Digits of figures without error; more would say nothing to a person. */
+/** Significant digits shown for an exact value. More would tell a reader nothing. */
 const EXACT_DIGITS = 4;
-/** Digits beyond which even a narrow interval is not followed. */
+/** The maximum number of significant digits, however narrow the interval. */
 const MOST_DIGITS = 6;
-/** Below this a number is written as a power of ten. */
+/** Smaller numbers are shown in scientific notation. */
 const TINY = 1e-4;
 
-/** An estimate as texts of equal coarseness. */
+/** An estimate and its bounds as strings, rounded to the same precision. */
 export interface Digits {
-  /** Null: nothing was seen. */
+  /** Null if nothing was observed. */
   readonly mean: string | null;
-  /** Null: no bound on this side. */
+  /** A bound is null if the interval is open on that side. */
   readonly low: string | null;
   readonly high: string | null;
   /** True when there is no interval to show. */
   readonly exact: boolean;
-  /** True when low and high are bounds of the model, not of a sample. */
+  /** True when `low` and `high` are hard bounds from the model, not a confidence interval. */
   readonly certain: boolean;
 }
 
 /**
- * The digits of an estimate that its interval supports: 52.6 (49.1–56.3), 0.031 (0.022–0.044).
- * @param size what the digits are counted from: the number itself, or its distance from a whole (99.9876 has 0.0124).
- * @param finest the smallest power of ten to tell: 0 for whole numbers.
+ * Rounds an estimate to the digits that its interval supports: 52.6 (49.1–56.3), 0.031 (0.022–0.044).
+ * @param size the magnitude from which digits are counted: the number itself, or its distance from a whole (0.0124 for
+ * 99.9876).
+ * @param finest the smallest power of ten to show; 0 for integers.
  */
 export function digitsOf(estimate: Interval, size: (x: number) => number = Math.abs, finest = -300): Digits {
   const { mean, low, high, level } = estimate;
@@ -37,8 +38,8 @@ export function digitsOf(estimate: Interval, size: (x: number) => number = Math.
 }
 
 /**
- * The power of ten of the last digit worth showing: the first digit of half the interval's width; when that is below
- * a tenth of the figure, three digits in any case.
+ * Returns the exponent of the last digit worth showing: the first digit of the interval's half-width. If that is below
+ * a tenth of the value, at least three digits are shown.
  */
 function lastPower({ mean, low, high }: Interval, size: number): number {
   const own = powerOf(size);
@@ -49,7 +50,7 @@ function lastPower({ mean, low, high }: Interval, size: number): number {
   return Math.max(half < size / 10 ? Math.min(last, own - 2) : last, own - MOST_DIGITS + 1);
 }
 
-/** x down to the digit of 10^step, yet never fewer than two digits of its size. */
+/** Formats `x` rounded to 10^step, but with at least two significant digits of `size`. */
 function written(x: number, step: number, size: number): string {
   if (x === 0) return "0";
   const last = Math.min(step, powerOf(size === 0 ? x : size) - 1);
@@ -59,19 +60,18 @@ function written(x: number, step: number, size: number): string {
   return grouped(x.toFixed(Math.min(-last, 15)));
 }
 
-/** The power of ten at or below |x|: 3 for 5260; 0 for 0. */
+/** Returns floor(log10 |x|): 3 for 5260, and 0 for 0. */
 export function powerOf(x: number): number {
   return Number(x.toExponential().split("e")[1]);
 }
 
-/** 1234567.5 as 1,234,567.5, and a true minus sign. */
+/** Formats 1234567.5 as 1,234,567.5, with a Unicode minus sign if negative. */
 export function grouped(decimal: string): string {
   const [whole = "", fraction] = decimal.replace("-", "−").split(".");
   const parted = whole.replace(/\B(?=(\d{3})+$)/g, ",");
   return fraction === undefined ? parted : `${parted}.${fraction}`;
 }
 
-/** Without the zeros that end a decimal fraction. */
 function trimmed(decimal: string): string {
   return decimal.includes(".") && !decimal.includes("e") ? decimal.replace(/\.?0+$/, "") : decimal;
 }

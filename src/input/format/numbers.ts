@@ -7,10 +7,10 @@ import { type Digits, digitsOf, grouped } from "./digits.js";
 const UNKNOWN_TEXT = "not known";
 const SYMBOLS: Readonly<Record<string, string>> = { USD: "$", EUR: "€", GBP: "£", JPY: "¥", INR: "₹" };
 
-/** Per cents that are missing below which a double cannot tell how many: it has 16 digits in all. */
+/** The smallest gap to 100%, in percent, that the 16 digits of a double can resolve. */
 const NEARLY_ALL = 1e-8;
 
-/** A share of one as a percentage, with the digits its interval supports next to 0 % or next to the whole. */
+/** Formats an estimated fraction as a percentage, with the digits that its interval supports near 0% or 100%. */
 export function share(estimate: Interval): string {
   const { mean, low, high } = times(estimate, 100);
   if (low <= 0 && high >= 100) return mean === null ? UNKNOWN_TEXT : `about ${Number(mean.toPrecision(2))} %`;
@@ -18,19 +18,19 @@ export function share(estimate: Interval): string {
   if (mean !== null && mean < 100 && 100 - mean < NEARLY_ALL) return "more than 99.99999999 %";
   const fromEnd = (x: number) => (x > 50 ? 100 - x : x);
   const top = high >= 100 ? Number.POSITIVE_INFINITY : high;
-  // Rounding can make a share all or none, which no sample shows.
+  // Rounding can turn a fraction into exactly 0 or 1, which no sample can establish.
   const told = mean !== null && mean > 0 && mean < 100 ? mean : null;
   return worded(digitsOf({ mean: told, low, high: top, level: estimate.level }, fromEnd), " %");
 }
 
-/** From here on a probability is told by what is missing. */
+/** Probabilities above this are shown by their complement. */
 const NEAR_ONE = 0.999;
-/** What is missing cannot be told where it is less than this. */
+/** A complement smaller than this is not shown. */
 const LEAST_MISSING = 1e-6;
 
 /**
- * The probability of something, in per cent: one near one by what is missing, "all but 0.0063 % (0.0051–0.0077)", since nobody
- * counts the nines of a probability.
+ * Formats a probability in percent. One near 1 is shown by its complement, "all but 0.0063 % (0.0051–0.0077)", because
+ * nobody counts the nines of a probability.
  */
 export function chance(estimate: Interval): string {
   const { mean, low } = estimate;
@@ -39,10 +39,13 @@ export function chance(estimate: Interval): string {
   return missing.high < LEAST_MISSING ? "more than 99.9999 %" : `all but ${share(missing)}`;
 }
 
-/** Below this an availability is told as 1 less the unavailability: a double cannot keep the digits that are left. */
+/** Below this unavailability, availability is shown as 1 − x, because a double cannot hold its digits. */
 const ALMOST_NONE = 1e-12;
 
-/** An availability, from the unavailability: 99.9900 % (99.9893–99.9907); from thirteen nines on 1 − 8.51e-18. */
+/**
+ * Formats the availability for an estimated unavailability: 99.9900 % (99.9893–99.9907), or 1 − 8.51e-18 from thirteen
+ * nines on.
+ */
 export function availability(unavailability: Interval): string {
   const { mean, low, high, level } = unavailability;
   if (mean === 0 && high === 0 && level === 1) return "no downtime in this model";
@@ -52,12 +55,15 @@ export function availability(unavailability: Interval): string {
     : `1 − ${worded(digitsOf({ mean, low, high, level }), "")}`;
 }
 
-/** Nines of availability: 3.91 (3.87–3.95). */
+/** Formats estimated nines of availability: 3.91 (3.87–3.95). */
 export function ninesOf(estimate: Interval): string {
   return endless(estimate) ? "no downtime in this model" : worded(digitsOf(estimate), "");
 }
 
-/** Seconds in the unit that suits them, `per` after it: 52.6 min/year (49.1–56.3); ends far apart have units of their own. */
+/**
+ * Formats estimated seconds in a suitable unit, followed by `per`: 52.6 min/year (49.1–56.3). Bounds that are far apart
+ * get their own units.
+ */
 export function duration(estimate: Interval, per = ""): string {
   if (endless(estimate)) return "never, in this model";
   const { unit, seconds } = unitFor(estimate);
@@ -65,15 +71,18 @@ export function duration(estimate: Interval, per = ""): string {
   return zero(estimate) ?? farApart(estimate, inUnit, per) ?? worded(digitsOf(inUnit), ` ${unit}${per}`);
 }
 
-/** In the unit of the mean, ends beyond these are hard to read. */
+/** Bounds outside this range, in the unit of the mean, are hard to read. */
 const READABLE = { least: 0.01, most: 1000 } as const;
-/** Unless they are nearer to one another than this. */
+/** Bounds whose ratio is below this always share the unit of the mean. */
 const FAR = 100;
 
-/** A share of the mean that is as good as nothing. */
+/** A lower bound below this fraction of the mean is shown as zero. */
 const NOTHING = 1e-6;
 
-/** 220 ms (0.37 ms–1.8 min); undefined where both ends read well in the unit of the mean. A whole year is one, and not 370 days. */
+/**
+ * Formats bounds in their own units: 220 ms (0.37 ms–1.8 min). Returns undefined if both read well in the unit of the
+ * mean. An upper bound of a whole year is shown as a year, not as 370 days.
+ */
 function farApart({ mean, low, high }: Interval, inUnit: Interval, per: string): string | undefined {
   if (mean === null || !(mean > 0 && low >= 0 && high < Number.POSITIVE_INFINITY)) return undefined;
   const isReadable = (low === 0 || inUnit.low >= READABLE.least) && inUnit.high <= READABLE.most;
@@ -82,34 +91,35 @@ function farApart({ mean, low, high }: Interval, inUnit: Interval, per: string):
   return `${middle}${per} (${from}–${to})`;
 }
 
-/** So many years that were simulated: 18,400. */
+/** Formats a number of simulated years: 18,400. */
 export const yearsSeen = (years: number): string =>
   grouped(years < 10 ? String(Number(years.toPrecision(3))) : years.toFixed(0));
 
-/** Events a year: 0.42/year (0.38–0.47). */
+/** Formats estimated events per year: 0.42/year (0.38–0.47). */
 export function rate(estimate: Interval): string {
   return zero(estimate) ?? worded(digitsOf(estimate), "/year");
 }
 
-/** Rare events a year as the time between them: "once in 32 y"; empty for frequent ones and for none. */
+/**
+ * Formats a rare yearly rate as the time between events: "once in 32 y". Returns "" for frequent events and for none.
+ */
 export function onceIn({ mean }: Interval): string {
   return mean !== null && mean > 0 && mean < 0.5 ? `once in ${formatDuration(YEAR / mean)}` : "";
 }
 
-/** How many of something, with the digits that tell it from a whole number: 5.9912 nodes. */
+/** Formats an estimated count with enough digits to distinguish it from an integer: 5.9912 nodes. */
 export function count(estimate: Interval): string {
   const fromWhole = (x: number) => Math.abs(x - Math.round(x)) || Math.abs(x);
   return zero(estimate) ?? worded(digitsOf(estimate, fromWhole), "");
 }
 
-/** A number without unit. */
 export function plain(estimate: Interval): string {
   return zero(estimate) ?? worded(digitsOf(estimate), "");
 }
 
 /**
- * Money: $52,600 (49,100–56,300); whole units from ten on. Of a sum
- * that is known but for what was never seen, the most: at most $30,899.
+ * Formats an estimated cost, in whole units from 10 on: $52,600 (49,100–56,300). If it is known except for events never
+ * observed, shows the upper bound: at most $30,899.
  */
 export function money(estimate: Interval, currency: string): string {
   if (estimate.mean === null && estimate.low > 0 && Number.isFinite(estimate.high))
@@ -120,7 +130,7 @@ export function money(estimate: Interval, currency: string): string {
   return worded(digitsOf(estimate, Math.abs, isSmall ? -2 : 0), symbol === undefined ? ` ${currency}` : "", symbol);
 }
 
-/** An exact sum of money: $52,600; $3.50. */
+/** Formats an exact amount of money: $52,600 or $3.50. */
 export function sum(amount: number, currency: string): string {
   const digits = grouped(Math.abs(amount) < 10 && amount !== 0 ? amount.toFixed(2) : amount.toFixed(0));
   const symbol = SYMBOLS[currency];
@@ -128,7 +138,7 @@ export function sum(amount: number, currency: string): string {
   return digits.startsWith("−") ? `−${symbol}${digits.slice(1)}` : symbol + digits;
 }
 
-/** An estimate of a difference: with its sign, and whether it is clear. */
+/** Formats an estimated difference with its sign, adding "not clear" if the interval contains zero. */
 export function signed(estimate: Interval, format: (estimate: Interval) => string): string {
   const { mean, low, high } = estimate;
   if (mean === null || (low === 0 && high === 0)) return "no difference seen";
@@ -138,7 +148,10 @@ export function signed(estimate: Interval, format: (estimate: Interval) => strin
 
 const NONE = "none in this model";
 
-/** Of a sample, whatever is zero was seen to be so: a duration of no length, which "none" would not tell. */
+/**
+ * Returns the text for an unknown value or a model's exact zero. A sampled zero is not "none": it was observed, like a
+ * duration of zero length.
+ */
 function zero({ mean, low, high, level }: Interval): string | undefined {
   if (mean === null) return low <= 0 && high === Number.POSITIVE_INFINITY ? UNKNOWN_TEXT : undefined;
   return level === 1 && mean === 0 && low === 0 && high === 0 ? NONE : undefined;
@@ -161,7 +174,7 @@ function worded({ mean, low, high, exact, certain }: Digits, unit: string, symbo
   return `${figure} (${low}${low.startsWith("−") ? " to " : "–"}${high})`;
 }
 
-/** The unit in which people would say it. */
+/** Chooses the time unit that suits the magnitude of an estimate. */
 function unitFor({ mean, low, high }: Interval): { unit: string; seconds: number } {
   const size = [mean, high, low].find((x) => x !== null && x !== 0 && Number.isFinite(x)) ?? 1;
   const unit = formatDuration(Math.abs(size)).split(" ")[1] ?? "s";

@@ -1,20 +1,22 @@
 import type { Grade } from "./presets.js";
 
-/** A default that was used because the scenario does not say. */
+/** A default that was used because the scenario does not specify the field. */
 export interface Assumption {
-  /** The scenario field it stands in for: "takeover", "failures.os.life". */
+  /** The scenario field that the default fills: "takeover", "failures.os.life". */
   readonly what: string;
-  /** In words. */
+  /** The value, formatted for display. */
   readonly value: string;
   readonly low?: string | undefined;
   readonly high?: string | undefined;
   readonly grade: Grade;
   readonly source: string;
-  /** The preset it comes from; `withPreset` changes it. */
+  /** The id of the preset that it comes from, which `overridePreset` can change. */
   readonly preset: string;
 }
 
-/** How many of the defaults used nobody has measured or published, each counted once; null where all have been. */
+/**
+ * Describes how many of the distinct defaults used are neither measured nor published. Returns null if there are none.
+ */
 export function assumedCount(assumptions: readonly Pick<Assumption, "what" | "grade">[]): string | null {
   const graded = new Map(assumptions.map(({ what, grade }) => [what, grade]));
   const assumed = [...graded.values()].filter((grade) => grade === "assumed").length;

@@ -8,7 +8,7 @@ import { YEAR } from "../units/time.js";
 import type { Assumption } from "./assumption.js";
 import type { Catalogue, Preset } from "./presets.js";
 
-/** Looks defaults up in the catalogue and remembers each one it gave, so that a report can say what was assumed. */
+/** Looks up defaults in the preset catalog and records each one used, so that a report can list the assumptions. */
 export interface Defaults {
   readonly assumptions: readonly Assumption[];
   has(preset: string): boolean;
@@ -21,12 +21,15 @@ export interface Defaults {
   rate(what: string, preset?: string): number;
   word(what: string, preset?: string): string;
   flag(what: string, preset?: string): boolean;
-  /** Bytes, and bytes a second. */
+  /** `data` is in bytes and `dataRate` in bytes per second. */
   data(what: string, preset?: string): number;
   dataRate(what: string, preset?: string): number;
-  /** A whole number, 0 or more. */
+  /** An integer ≥ 0. */
   count(what: string, preset?: string): number;
-  /** What a preset is by its nature: nothing that could be otherwise, and so no assumption. Undefined where there is none. */
+  /**
+   * Returns a preset that is a fixed fact, without recording an assumption. Returns undefined if there is no such
+   * preset.
+   */
   nature(preset: string): unknown;
   /** +Infinity when unlimited. */
   crews(what: string, preset?: string): number;
@@ -36,7 +39,10 @@ const aWord = z.string();
 const aFlag = z.boolean();
 const aCount = z.int().min(0);
 
-/** Defaults from `catalogue`. Its methods throw an Error when a preset is missing or not of its kind: then the presets are broken. */
+/**
+ * Creates the defaults of a catalog. Its methods throw an Error if a preset is missing or has the wrong type, which
+ * means that the preset files are broken.
+ */
 export function defaultsFrom(catalogue: Catalogue): Defaults {
   const given = new Map<string, Assumption>();
   const use = <T>(what: string, id: string | undefined, schema: z.ZodType<T>, words: (value: T) => string): T => {
@@ -65,22 +71,25 @@ export function defaultsFrom(catalogue: Catalogue): Defaults {
   };
 }
 
-/** The preset with this id. @throws Error when there is none. */
+/**
+ * Returns the preset with this id.
+ * @throws Error if there is none.
+ */
 export function presetOf(catalogue: Catalogue, id: string): Preset {
   const preset = catalogue.presets.get(id);
   if (preset === undefined) throw new Error(`the presets lack "${id}"`);
   return preset;
 }
 
-/** A preset as a value, and what is told of it. */
+/** A preset's parsed value, with the assumption to report for it. */
 interface Read<T> {
   readonly schema: z.ZodType<T>;
   readonly value: T;
-  /** Undefined where the scenario says it itself. */
+  /** Undefined if the scenario itself specifies the value. */
   readonly told: Omit<Assumption, "what"> | undefined;
 }
 
-/** What was read stays with its preset: a plan reads the same ones for hundreds of designs. */
+/** Parsed values are cached per preset, because a plan reads the same ones for hundreds of designs. */
 const reads = new WeakMap<Preset, Read<unknown>>();
 
 function readOnce<T>(preset: Preset, schema: z.ZodType<T>, words: (value: T) => string): Read<T> {

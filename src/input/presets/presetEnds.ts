@@ -1,10 +1,16 @@
 import type { Assumption } from "./assumption.js";
 import type { Catalogue } from "./presets.js";
 
-/** Presets of which more is better for the service. Of every other duration, rate (a life is given as one) or share less is. */
+/**
+ * Matches presets for which a higher value is better for the service. For every other duration, rate (lifetimes are
+ * given as rates) or fraction, lower is better.
+ */
 const MORE_IS_BETTER = /(^|\.)(coverage|success|stops)$/;
 
-/** The catalogue with every preset that a scenario leans on at its favourable end, and at its unfavourable one. */
+/**
+ * Returns two catalogs, with every preset that a scenario relies on set to the favorable and to the unfavorable end of
+ * its range.
+ */
 export function atBothEnds(
   catalogue: Catalogue,
   assumptions: readonly Assumption[],
@@ -21,5 +27,5 @@ export function atBothEnds(
   return { good: { presets: good }, bad: { presets: bad } };
 }
 
-/** The unfavourable end of an assumption's range, in words. */
+/** Returns the unfavorable end of an assumption's range, formatted for display. */
 export const worstOf = ({ preset, low, high }: Assumption): string => (MORE_IS_BETTER.test(preset) ? low : high) ?? "";

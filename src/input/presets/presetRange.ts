@@ -4,14 +4,14 @@ import { lawOf, lifeOf } from "../distributions/law.js";
 import { law, life } from "../distributions/lawNotation.js";
 import { data, dataRate, money, moneyRate, share, workRate } from "../document/fields.js";
 
-/** A preset as far as it is looked at here. */
+/** The fields of a preset that the range check needs. */
 interface Ranged {
   readonly value: unknown;
   readonly low?: unknown;
   readonly high?: unknown;
 }
 
-/** What a value is, and how much of it: a law by its mean. */
+/** The kind and size of a value. The size of a distribution is its mean. */
 interface Amount {
   readonly kind: string;
   readonly amount: number;
@@ -26,7 +26,7 @@ const read = <T>(schema: z.ZodType<T>, kind: string, amountOf: (value: T) => num
     },
   ] as const;
 
-/** The kinds of quantities, in the order in which a text is tried. */
+/** The kinds of quantity, in the order in which they are tried. */
 const KINDS = [
   read(law, "a time", (notation) => lawOf(notation).mean),
   read(life, "a time", (notation) => lifeOf(notation).mean),
@@ -38,7 +38,7 @@ const KINDS = [
   read(workRate, "a rate of work", Number),
 ];
 
-/** Undefined of a word, which has no size. */
+/** Returns the kind and size of a value, or undefined for a word. */
 function amountOf(value: unknown): Amount | undefined {
   if (typeof value === "number") return { kind: "a number", amount: value };
   if (typeof value !== "string" && typeof value !== "object") return undefined;
@@ -49,18 +49,21 @@ function amountOf(value: unknown): Amount | undefined {
   return undefined;
 }
 
-/** What is wrong with a preset whose value is no quantity of the kind of its ends, or does not lie between them. */
+/**
+ * Returns an error message if a preset's value is not the same kind of quantity as its `low` and `high`, or is not
+ * between them.
+ */
 export function rangeProblem({ value, low, high }: Ranged): string | undefined {
   if (low === undefined && high === undefined) return undefined;
   if (low === undefined || high === undefined)
     return low === undefined ? "has a high and no low" : "has a low and no high";
   const [at, ...ends] = [value, low, high].map(amountOf);
-  // A choice between two words has these as its ends.
+  // A choice between two words has those words as its range.
   if (!at && ends.every((end) => !end) && (value === low || value === high)) return undefined;
   const range = `its range, ${quote(low)} to ${quote(high)}`;
   if (!at || ends.some((end) => end?.kind !== at.kind))
     return `${quote(value)} is ${at?.kind ?? "no quantity"}, unlike ${range}`;
-  // Low is the good end: of a life it is the longer one.
+  // `low` is the favorable end, which for a lifetime is the larger value.
   const [least, most] = ends.map((end) => end!.amount).sort((a, b) => a - b);
   return at.amount >= least! && at.amount <= most! ? undefined : `${quote(value)} lies outside ${range}`;
 }

@@ -8,25 +8,25 @@ import { rangeProblem } from "./presetRange.js";
 
 export type Grade = "measured" | "vendor" | "assumed";
 
-/** One sourced value of `models/`; value, low and high are in the notation of a scenario ("8h", {lognormal: …}, 0.975). */
+/** A sourced value from `models/`. `value`, `low` and `high` use scenario notation ("8h", {lognormal: …}, 0.975). */
 export interface Preset {
-  /** Where it stands: "repair.four-hour.law". */
+  /** The dotted path of the preset: "repair.four-hour.law". */
   readonly id: string;
   readonly value: unknown;
-  /** What it could be instead, at the low and the high end of what is plausible; absent for a value that is a choice. */
+  /** `low` and `high` are the ends of the plausible range. They are absent for a value that is a choice. */
   readonly low?: unknown;
   readonly high?: unknown;
-  /** given: the scenario itself says so, and nothing is assumed. */
+  /** "given" means that the scenario specifies the value, so nothing is assumed. */
   readonly grade: Grade | "given";
   readonly source: string;
   readonly note?: string | undefined;
-  /** Of a price: what it is paid for. */
+  /** The unit that a price applies to. */
   readonly per?: PricedPer | undefined;
 }
 
 export type PricedPer = "node" | "cluster" | "terabyte" | "hour";
 
-/** Every preset by its id, in the order of the files. */
+/** All presets by id, in file order. */
 export interface Catalogue {
   readonly presets: ReadonlyMap<string, Preset>;
 }
@@ -42,8 +42,8 @@ const leaf = block({
 });
 
 /**
- * Reads the preset files: blocks within blocks, and a block with the key `value` is a preset.
- * @throws Error listing every problem with its place, when a file is not what it should be.
+ * Parses the preset files. Blocks nest, and a block with the key `value` is a preset.
+ * @throws Error listing every problem with its source location, if a file is invalid.
  */
 export function readCatalogue(files: readonly { readonly name: string; readonly text: string }[]): Catalogue {
   const presets = new Map<string, Preset>();
@@ -77,7 +77,7 @@ function collect(
   if (wrong !== undefined) say([{ path: [...path, "value"], message: wrong }]);
 }
 
-/** A preset's value as one would write it in a scenario. */
+/** Formats a preset's value in scenario notation. */
 export function presetText(value: unknown): string {
   if (typeof value !== "object" || value === null) return String(value);
   if (Array.isArray(value)) return `[${value.map(presetText).join(", ")}]`;
@@ -86,7 +86,7 @@ export function presetText(value: unknown): string {
     .join(", ")}}`;
 }
 
-/** A text that names presets in braces, `{repair.crews}`, with their values in their place. */
+/** Replaces preset ids in braces, such as `{repair.crews}`, with their values. */
 export function quotingPresets(text: string, { presets }: Catalogue): string {
   return text.replace(/\{([\w+-]+(?:\.[\w+-]+)+)\}/g, (named, id) => {
     const preset = presets.get(id);
@@ -94,7 +94,7 @@ export function quotingPresets(text: string, { presets }: Catalogue): string {
   });
 }
 
-/** The names one level below `prefix`: `namesUnder(catalogue, "repair")` lists the repair contracts. */
+/** Lists the names one level below `prefix`: `listPresetNames(catalog, "repair")` lists the repair contracts. */
 export const namesUnder = (catalogue: Catalogue, prefix: string): string[] => [...namesIn(catalogue)(prefix)];
 
 const namesIn = remembered(
@@ -107,7 +107,10 @@ const namesIn = remembered(
   new WeakMap(),
 );
 
-/** The same catalogue with one preset at another value, for "what if the low end is true". @throws Error for an unknown id. */
+/**
+ * Returns a copy of the catalog with one preset set to another value, for what-if analysis.
+ * @throws Error for an unknown id.
+ */
 export function withPreset(catalogue: Catalogue, id: string, value: unknown): Catalogue {
   const preset = catalogue.presets.get(id);
   if (preset === undefined) throw new Error(`there is no preset "${id}"`);

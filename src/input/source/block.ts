@@ -1,6 +1,6 @@
 import type { Entry, Place } from "./source.js";
 
-/** A keyword with its words and what stands below it, of a file in which a keyword may stand many times. */
+/** A keyword with its arguments and nested directives, from a config file in which keywords may repeat. */
 export class Block implements Entry {
   constructor(
     readonly key: string,
@@ -13,7 +13,7 @@ export class Block implements Entry {
     return this.words[0] ?? "";
   }
 
-  /** All that a path of keywords leads to, in the order of the file. */
+  /** Returns every directive at a path of keywords, in file order. */
   all(...path: readonly string[]): Block[] {
     return path.reduce<Block[]>(
       (found, key) => found.flatMap(({ inside }) => inside.filter((one) => one.key === key)),
@@ -21,12 +21,12 @@ export class Block implements Entry {
     );
   }
 
-  /** The last of them, which is the one that counts. */
+  /** Returns the last directive at a path of keywords, which is the one that takes effect. */
   get(...path: readonly string[]): Block | undefined {
     return this.all(...path).at(-1);
   }
 
-  /** The last that has one of these spellings. */
+  /** Returns the last child that has any of these keywords. */
   any(...keys: readonly string[]): Block | undefined {
     return this.inside.findLast(({ key }) => keys.includes(key));
   }

@@ -1,24 +1,30 @@
 import type { Problem } from "../diagnostics/problem.js";
 import { insideFence } from "../yaml/pasted.js";
 
-/** A file of another program: settings of a daemon, a manifest, a list of outages. It may hold passwords, so no message quotes a line. */
+/**
+ * A file from another program: a daemon's config, a manifest or a list of outages. It may contain passwords, so no
+ * message ever quotes a line.
+ */
 export interface Source {
-  /** As the person named it. */
+  /** The path as the user gave it. */
   readonly file: string;
-  /** Lines end in \n and have the numbers they have in the file; what a template would fill in is one word, `$‹name›`. */
+  /**
+   * The normalized text. Lines end in a line feed and keep their numbers; each template expression is replaced by one
+   * word, `$‹name›`.
+   */
   readonly text: string;
 }
 
-/** A line of a file, from 1. */
+/** A file and a line number, counted from 1. */
 export interface Place {
   readonly file: string;
   readonly line: number;
 }
 
-/** A value as it stands in a file, under the name it has there. */
+/** A raw value from a config file, with its key and source location. */
 export interface Entry {
   readonly key: string;
-  /** undefined: it is not there, or is more than a word. */
+  /** Undefined if the value is absent or is not a scalar. */
   readonly text: string | undefined;
   readonly at: Place;
 }
@@ -30,7 +36,7 @@ export interface Line {
 
 export const placeText = ({ file, line }: Place): string => `${file}:${line}`;
 
-/** Thrown where nothing more can be made of a file. */
+/** Thrown when parsing a file cannot continue. */
 export class Unreadable extends Error {
   readonly problem: Problem;
 
@@ -40,11 +46,11 @@ export class Unreadable extends Error {
   }
 }
 
-/** Of Jinja, Go and ERB. */
+/** Matches a Jinja, Go or ERB template expression. */
 const EXPRESSION = /\{\{([^{}\n]{0,200})\}\}|<%=([^%\n]{0,200})%>/g;
 const STATEMENT = /^[ \t]*(?:\{%|<%|%\{[~ ]*(?:if|for)\b|\$‹(?:if|range|with|include|template|end)[_›])/m;
 
-/** A text as editors, shells, templates and web pages leave it, ready to be read. */
+/** Creates a source file, normalizing what editors, shells, templates and web pages leave in a text. */
 export function sourceOf(file: string, saved: string): Source {
   const visible = saved.replace(/[\ufeff\u200b]/g, "").replace(/[\u00a0\u2000-\u200a\u202f\u3000]/g, " ");
   const plain = normalizeLineEnds(visible);
@@ -52,17 +58,20 @@ export function sourceOf(file: string, saved: string): Source {
   return { file, text: text.replace(EXPRESSION, (_, a?: string, b?: string) => `$‹${nameIn(a ?? b ?? "")}›`) };
 }
 
-/** Ends every line in \n. Repeated conversion to Windows line ends leaves \r\r\n, which is one line end. */
+/** Ends every line in LF. Repeated conversion to Windows line endings leaves CR CR LF, which is one line ending. */
 export const normalizeLineEnds = (text: string): string =>
   text.replace(/\r+\n?/g, (ends) => (ends.endsWith("\n") ? "\n" : "\n".repeat(ends.length)));
 
 const nameIn = (expression: string): string => (expression.match(/\w+/g) ?? []).join("_");
 
-/** Is it what a template or a shell was to fill in? */
+/** Whether a text is a placeholder that a template or shell should have filled in. */
 export const isPlaceholder = (text: string): boolean =>
   /\$[‹{(A-Za-z_]|^<[^<>]+>$|^(%+|@+|__)\w+(%+|@+|__)$/.test(text);
 
-/** Which lines of a template count, and how often, only the template knows. @throws Unreadable where it has a loop or a condition. */
+/**
+ * Rejects a template with control flow, because only rendering it shows which lines apply and how often.
+ * @throws UnreadableFileError if it has a loop or a condition.
+ */
 export function requireRendered({ file, text }: Source): void {
   const offset = text.search(STATEMENT);
   if (offset < 0) return;
@@ -84,8 +93,8 @@ export function countLines(text: string): (offset: number) => number {
 export const lineAt = (text: string, offset: number): number => countLines(text)(offset);
 
 /**
- * The lines that say something, trimmed and without what `comment` finds; one that ends in a backslash goes on in the next.
- * @throws Unreadable of a template.
+ * Returns the non-empty lines, trimmed and without comments. A line that ends in a backslash continues on the next.
+ * @throws UnreadableFileError for an unrendered template.
  */
 export function linesOf(source: Source, comment: RegExp = /(^|\s)#.*/): Line[] {
   requireRendered(source);
@@ -101,18 +110,18 @@ export function linesOf(source: Source, comment: RegExp = /(^|\s)#.*/): Line[] {
   return lines.map(({ parts, at }) => ({ text: parts.join(" ").trim(), at }));
 }
 
-/** The words of a line; blanks within quotes part none. */
+/** Splits a line into words at whitespace outside quotes, and removes the quotes. */
 export const wordsOf = (text: string): string[] =>
   (text.match(/(?:"[^"]*"|'[^']*'|\S)+/g) ?? []).map((word) => word.replace(/"([^"]*)"|'([^']*)'/g, "$1$2"));
 
-/** The lines of the form `key = value`, in their order. */
+/** Parses the lines of the form `key = value`, in order. */
 export const entriesOf = (lines: readonly Line[]): Entry[] =>
   lines.flatMap(({ text, at }) => {
     const [, key, value = ""] = /^([\w.-]+)\s*=(.*)$/.exec(text) ?? [];
     return key === undefined ? [] : [{ key, text: value.trim().replace(/^(["'])(.*)\1$/, "$2"), at }];
   });
 
-/** The host of an address, without scheme, user, password, port and path. */
+/** Returns the host of an address, without scheme, user, password, port and path. */
 export function hostOf(address: string): string {
   const bare = address
     .trim()
@@ -121,5 +130,5 @@ export function hostOf(address: string): string {
   return (/^\[([^\]]*)\]/.exec(bare)?.[1] ?? bare.split(/[:/\s]/)[0]!).toLowerCase();
 }
 
-/** Is it the machine itself, whichever that is? */
+/** Whether a host is a loopback or wildcard address, and so names no particular machine. */
 export const isLocal = (host: string): boolean => /^(localhost|127\.[\d.]+|::1?|0\.0\.0\.0|\*|)$/.test(host);

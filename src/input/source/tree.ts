@@ -7,7 +7,10 @@ import { type Entry, lineAt, type Place, requireRendered, type Source, Unreadabl
 
 type Content = string | Tree[] | Map<string, Tree> | undefined;
 
-/** A part of a YAML or JSON file with its line. Whatever is asked of it has an answer: what is not there is empty, at the line around it. */
+/**
+ * A node of a YAML or JSON file, with its source location. Lookups never fail: a missing node is empty and has its
+ * parent's location.
+ */
 export class Tree implements Entry {
   constructor(
     readonly key: string,
@@ -15,22 +18,22 @@ export class Tree implements Entry {
     private readonly content: Content,
   ) {}
 
-  /** False of null, too. */
+  /** False for a missing node and for null. */
   get exists(): boolean {
     return this.content !== undefined;
   }
 
-  /** A word, number or flag as it is written. */
+  /** The source text of a scalar. */
   get text(): string | undefined {
     return typeof this.content === "string" ? this.content : undefined;
   }
 
-  /** Of a list. */
+  /** The items of a list. */
   get items(): readonly Tree[] {
     return Array.isArray(this.content) ? this.content : [];
   }
 
-  /** Of a block, each with its key. */
+  /** The children of a mapping, each with its key. */
   get entries(): readonly Tree[] {
     return this.content instanceof Map ? [...this.content.values()] : [];
   }
@@ -43,13 +46,14 @@ export class Tree implements Entry {
   }
 }
 
-/** The first that is there, of the spellings that a setting has had. */
+/** Returns the first node that exists, for a setting that has had several spellings. */
 export const either = (first: Tree, ...others: readonly Tree[]): Tree =>
   [first, ...others].find(({ exists }) => exists) ?? first;
 
 /**
- * The documents of a YAML or JSON file, or the lines of one with JSON on each, read as the programs do that they are for: of a key that
- * stands twice the last counts. @throws Unreadable
+ * Parses the documents of a YAML, JSON or JSON Lines file. As in the programs that they configure, the last of
+ * duplicate keys wins.
+ * @throws UnreadableFileError
  */
 export function treesOf(source: Source): Tree[] {
   const text = withoutJsonComments(source.text);
@@ -63,7 +67,7 @@ const JSON_TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]\n]|[^\s,:{}[\]"]+/g;
 const DEEPEST = 200;
 const TOO_DEEP = "nests too deeply here, or is no text: is a bracket not closed?";
 
-/** Of sound JSON, which may be tens of megabytes: the parser of YAML would take a second for each. */
+/** Builds trees from valid JSON, which may be tens of megabytes. The YAML parser would take a second per megabyte. */
 function inJson({ file, text }: Source): Tree[] {
   const documents: Tree[] = [];
   const open: (Tree[] | Map<string, Tree>)[] = [documents];
@@ -112,7 +116,10 @@ function inYaml(source: Source): Tree[] {
   throw new Unreadable(placeOf(error.pos[0]), `cannot be read as YAML or JSON: ${causeOf(error, text)}`);
 }
 
-/** The standard wants what stands in brackets indented beyond its key; the readers of Go and Python do not. */
+/**
+ * Indents the continuation lines of flow collections beyond their key. The YAML spec requires this, but the Go and
+ * Python parsers do not.
+ */
 function withBracketsIndented(text: string): string {
   let [open, least] = [0, 0];
   return text.replace(/.+/g, (line) => {
@@ -126,7 +133,7 @@ function withBracketsIndented(text: string): string {
   });
 }
 
-/** In words of our own: those of the parser quote the text. */
+/** Describes a YAML error in our own words, because the parser's messages quote the file. */
 function causeOf({ code, pos: [offset] }: YAMLError, text: string): string {
   if (offset >= text.trimEnd().length) return "it ends before a bracket or a quote is closed; is it cut off?";
   const tab = text.search(/^ *\t+[^\s#]/m);
@@ -137,7 +144,7 @@ function causeOf({ code, pos: [offset] }: YAMLError, text: string): string {
   return "a sign here has a meaning of its own; put the value in quotes";
 }
 
-/** An alias shares what its anchor holds, so that aliases of aliases take no room. */
+/** Converts a YAML node to a tree. An alias shares its anchor's content, so nested aliases use no extra memory. */
 function treeOf(root: unknown, placeOf: (offset: number) => Place): Tree {
   const anchors = new Map<string, Content>();
   const at = (node: unknown): Place => placeOf((node as { range?: number[] } | null)?.range?.[0] ?? 0);

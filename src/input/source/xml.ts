@@ -13,7 +13,11 @@ const OPTIONS = {
   processEntities: false,
 };
 
-/** The elements of an XML file, each with its attributes (`@id`) and elements inside. No entity is expanded. @throws Unreadable */
+/**
+ * Parses an XML file into directives whose children are the attributes (`@id`) and nested elements. Entities are not
+ * expanded.
+ * @throws UnreadableFileError
+ */
 export function elementsOf(source: Source): Block {
   requireRendered(source);
   const { file, text } = source;
@@ -30,7 +34,7 @@ export function elementsOf(source: Source): Block {
   return new Block("", { file, line: 1 }, [], blocksOf(parsed(source)));
 }
 
-/** In words of our own: those of the parser quote the text. */
+/** Parses XML and reports errors in our own words, because the parser's messages quote the file. */
 function parsed({ file, text }: Source): Element[] {
   const verdict = XMLValidator.validate(text);
   if (verdict !== true) {

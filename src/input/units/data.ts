@@ -5,16 +5,16 @@ import { reader, type Way } from "./quantity.js";
 const PREFIXES = ["", "k", "m", "g", "t", "p", "e"];
 const LONG = ["", "kilo", "mega", "giga", "tera", "peta", "exa"];
 const UNIT = new RegExp(`^(${LONG.slice(1).join("|")}|[${PREFIXES.join("")}]?)(i?)(b|bytes?|bits?|o|octets?|)$`, "i");
-/** Bytes in a unit, by its place in PREFIXES. */
+/** Bytes per unit, indexed like `PREFIXES`. */
 const DECIMAL = [1, 1e3, 1e6, 1e9, 1e12, 1e15, 1e18];
 const BINARY = [1, 2 ** 10, 2 ** 20, 2 ** 30, 2 ** 40, 2 ** 50, 2 ** 60];
 const BITS = 8;
 
 interface DataUnit {
   readonly bytes: number;
-  /** Whether bits are meant, as far as the word says: "Gbit"; for "Gb" that depends on what it is of. */
+  /** Whether the unit is bits, if the word is explicit ("Gbit"). For "Gb" it depends on the context. */
   readonly isBits: boolean | undefined;
-  /** "G", "Ki" */
+  /** The canonical prefix, such as "G" or "Ki". */
   readonly prefix: string;
 }
 
@@ -31,24 +31,26 @@ function dataUnit(word: string): DataUnit | undefined {
   };
 }
 
-/** Bytes in a unit by which data is stored: "GB" → 1e9, whatever its letters; undefined for a word that is none. */
+/** Returns the bytes in a storage unit, ignoring case ("GB" → 1e9), or undefined for any other word. */
 export function bytesIn(word: string): number | undefined {
   const unit = dataUnit(word);
   return unit && (unit.isBits ? unit.bytes / BITS : unit.bytes);
 }
 
-/** Bytes; nobody has more, and more over any flow of data that is taken lasts no finite time. */
+/**
+ * The largest data size in bytes. Nobody has more, and the limit keeps transfer times finite at every accepted rate.
+ */
 const MOST = 1e24;
-/** Bytes a second; what flows more slowly does not flow. */
+/** The slowest nonzero data rate, in bytes per second. */
 const SLOWEST = 1;
 const WORDS = [...LONG.flatMap((prefix) => [`${prefix}byte`, `${prefix}bytes`])];
-/** Release 0.1.0 took a point for the decimal point. */
+/** Release 0.1.0 always read a point as the decimal point. */
 const RELEASED = {
   form: /^[\d.]+ *(?:(?:[kMGTP]|[KMGTP]i)?B(?: *\/ *[a-zµμ]+)?|[kMGT]? *b(?:it\/|p)s)$/,
   way: 0,
 } as const;
 
-/** Reads an amount of data, `500GB`, `2 TiB`, into bytes from 0 to 10²⁴. */
+/** Parses a data size such as `500GB` or `2 TiB` into bytes, from 0 to 10²⁴. */
 export const parseData = reader<number>({
   name: "amount of data",
   accepted: "a number with kB, MB, GB, TB or KiB, MiB…",
@@ -66,14 +68,14 @@ export const parseData = reader<number>({
   fault: (text) => (leadingNumber(text)?.rest === "" ? { message: "has no unit (such as 500GB, 2TiB)" } : undefined),
 });
 
-/** Reads a flow of data, `100MB/s` or `1Gbit/s`, into bytes a second: 0, or 1 and more. */
+/** Parses a data rate such as `100MB/s` or `1Gbit/s` into bytes per second: 0, or at least 1. */
 export const parseDataRate = reader<number>({
   name: "flow of data",
   accepted: "such as 100MB/s or 1Gbit/s",
   words: WORDS,
   released: RELEASED,
   ways(text) {
-    // Cards and switches are named by what they carry: 10GbE.
+    // Network cards and switches are named by their speed, as in 10GbE.
     const flow = flowIn(
       text
         .replace(/(?<=[kMGT]) +(?=b(?:it\/|p)s$)/, "")
@@ -105,7 +107,10 @@ export const parseDataRate = reader<number>({
       : { message: `does not say in which time: write ${text}/s, ${text}/min or ${text}/d` },
 });
 
-/** What a unit can mean in a flow: lines are sold in bits, `10Gb/s`, and who writes `100 mb/s` minds no letters. */
+/**
+ * Lists what a unit can mean in a data rate. Link speeds such as `10Gb/s` are in bits, but all-lowercase `100 mb/s` can
+ * be either.
+ */
 function flows({ bytes, isBits, prefix }: DataUnit, isLine: boolean): Way<number>[] {
   const inBits = { value: bytes / BITS, written: `${prefix}bit` };
   const inBytes = { value: bytes, written: `${prefix}B` };

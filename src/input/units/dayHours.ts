@@ -1,7 +1,7 @@
 import { reader, type Way } from "./quantity.js";
 import { DAY, HOUR } from "./time.js";
 
-/** Hours of a day, in seconds from midnight; where `to` is not after `from` they go past midnight. */
+/** A range of the day, in seconds from midnight. If `to` is not after `from`, it runs past midnight. */
 export interface DayHours {
   readonly from: number;
   readonly to: number;
@@ -13,7 +13,7 @@ const HOURS = new RegExp(`^(?:from )?${TIME}\\s*(?:-|to|until)\\s*${TIME}$`, "i"
 /** Matches `24x7` and `24/7`. */
 export const ALL_WEEK = /^24 ?[x×/*] ?7$/i;
 
-/** Reads hours of a day: `08:00-20:00`, `8-20`, `8 am to 8 pm`, `22:00-06:00`, `24x7`. */
+/** Parses a range of the day: `08:00-20:00`, `8-20`, `8 am to 8 pm`, `22:00-06:00`, `24x7`. */
 export const parseDayHours = reader<DayHours>({
   name: "span of hours",
   accepted: "such as 08:00-20:00",
@@ -27,7 +27,7 @@ export const parseDayHours = reader<DayHours>({
     if (fromHour === undefined || toHour === undefined) return [];
     const from = secondsAt(fromHour, fromMinute, fromHalf) % DAY;
     const to = secondsAt(toHour, toMinute, toHalf);
-    // "9-5" is a working day to most, and a long night to a clock of 24 hours.
+    // "9-5" is a working day to most people, but a long night on a 24-hour clock.
     const mayBeAfternoon = to < from && from <= DAY / 2 && !toHalf && !toHour.startsWith("0");
     return [...(mayBeAfternoon ? [to + DAY / 2] : []), to].flatMap((end) => wayOf({ from, to: end }));
   },
@@ -44,7 +44,7 @@ const wayOf = (hours: DayHours): Way<DayHours>[] =>
     ? [{ value: hours, written: formatDayHours(hours) }]
     : [];
 
-/** Seconds of a day that lie within. */
+/** Returns the length of a daily time range, in seconds. */
 export const lengthOf = ({ from, to }: DayHours): number => (to > from ? to - from : to + DAY - from);
 
 const clock = (seconds: number): string =>

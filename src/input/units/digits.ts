@@ -1,22 +1,25 @@
-/** One way to read digits: the number, and the same as a plain decimal, "5000". */
+/** One interpretation of a digit string: the number, and its text as a plain decimal ("5000"). */
 export interface Digits {
   readonly number: number;
   readonly digits: string;
 }
 
-/** A number at the start of a text, in each way that it can be read, and what stands after it and any blanks. */
+/** Every interpretation of the number at the start of a text, and the rest of the text after any spaces. */
 export interface LeadingNumber {
   readonly readings: readonly Digits[];
   readonly rest: string;
 }
 
-/** No quantity a person writes is longer; longer texts are refused unread, so reading takes no time worth naming. */
+/** The longest text accepted as a quantity. Longer ones are rejected without parsing, which bounds parse time. */
 export const LONGEST_QUANTITY = 100;
 
 const BLANKS = /[\u00a0\u2000-\u200a\u202f\u205f\u3000\t]/g;
 const FULL_WIDTH = /[\uff01-\uff5e]/g;
 
-/** A quantity as one would type it on a plain keyboard: blanks of all widths, dashes, apostrophes and a stop at the end. */
+/**
+ * Converts Unicode spaces, full-width characters, dashes and apostrophes to their plain forms, and removes trailing
+ * punctuation.
+ */
 export function plain(text: string): string {
   const typed = /^[ -~]*$/.test(text)
     ? text
@@ -32,24 +35,26 @@ export function plain(text: string): string {
     typed
       .trim()
       .replace(/^[~+] *(?=[^-+~ ])/, "")
-      // No cents: `5.000,- €`.
+      // A dash stands for zero cents: `5.000,- €`.
       .replace(/(?<=\d),-+(?!\d)/, ",00")
       .replace(/ *[.,;]$/, "")
   );
 }
 
-/** Digits with marks between them; a blank counts where three digits follow. */
+/** Matches digits with separators between them. A space is a separator only before three digits. */
 const RUN = /^(?=[.,]?\d)(?:\d|[.,'_](?=\d)| (?=\d{3}(?!\d)))+\.?/;
-/** Most numbers: no mark that could divide thousands. */
+/** Matches the common case: a number without a possible thousands separator. */
 const UNMARKED = /^\d+(?:\.(?!\d{3}$)\d+)?$/;
 const EXPONENT = /^[eE][+-]?\d+/;
-/** Thousands, as most write them, and as India does: 5,00,000. */
+/** Matches digits grouped in thousands, or in the Indian style (5,00,000). */
 const GROUPED = /^[1-9]\d{0,2}(?:([ '_.,])\d{3})(?:\1\d{3})*$|^[1-9]\d?(?:,\d\d)+,\d{3}$/;
 
 /**
- * Reads an unsigned number: `5`, `0.25`, `1e-3`, `1,5`, `1.234,56`, `1 500`. A mark before exactly three digits divides thousands for some
- * and is the decimal point for others. Where `thousands` are usual a comma divides them and a point may do either; elsewhere a point is
- * what it is to programs, and a comma may be either, but that nobody writes out zeros after it. Undefined when there is no finite number.
+ * Parses an unsigned number: `5`, `0.25`, `1e-3`, `1,5`, `1.234,56`, `1 500`. Returns undefined if there is no finite
+ * number.
+ * A mark before exactly three digits is ambiguous. Where `thousands` are common, a comma is a thousands separator and a
+ * point may be either. Otherwise a point is the decimal point, and a comma may be either, unless the digits end in zero
+ * (thousands).
  */
 export function leadingNumber(text: string, thousands = false): LeadingNumber | undefined {
   const run = text.length > LONGEST_QUANTITY ? undefined : RUN.exec(text)?.[0];
@@ -69,7 +74,7 @@ function waysOf(run: string, thousands: boolean): string[] {
   return thousands ? [decimal, whole] : [decimal];
 }
 
-/** With its last mark, a point or a comma unlike those before, as the decimal point. */
+/** Interprets the last mark as the decimal point, if it is a point or comma that differs from the earlier marks. */
 function decimalOf(run: string): string | undefined {
   const [, before = "", mark, after = ""] = /^(.*?)(?:([.,])(\d+))?$/.exec(run) ?? [];
   if (/^\d*$/.test(before)) return mark === undefined ? before : `${before || "0"}.${after}`;
@@ -78,14 +83,18 @@ function decimalOf(run: string): string | undefined {
     : undefined;
 }
 
-/** The same number as nobody can take for thousands: "5.000" → "5", "1.536" → "1.5360". */
+/**
+ * Rewrites a decimal so that its point cannot be taken for a thousands separator: "5.000" → "5", "1.536" → "1.5360".
+ */
 export function unmistakable(digits: string): string {
   const [, whole, after = ""] = /^(\d+)\.(\d*?)0*$/.exec(digits) ?? [];
   if (whole === undefined) return digits;
   return after === "" ? whole : `${whole}.${after}${after.length === 3 && whole !== "0" ? "0" : ""}`;
 }
 
-/** A percentage's digits as a share, rounded once: "99.95" → 0.9995 exactly as the literal 0.9995 would be. */
+/**
+ * Converts the digits of a percentage to a fraction with a single rounding, so that "99.95" equals the literal 0.9995.
+ */
 export function hundredth(digits: string): number {
   return /[eE]/.test(digits) ? Number(digits) / 100 : Number(`${digits}e-2`);
 }

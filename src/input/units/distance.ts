@@ -8,7 +8,7 @@ const METRES = unitTable([
   [1609.344, "mi", "mile"],
 ]);
 
-/** Reads a distance, `600km`, `40 miles`, into metres ≥ 0. */
+/** Parses a distance such as `600km` or `40 miles` into meters ≥ 0. */
 export const parseDistance = reader<number>({
   name: "distance",
   accepted: "a number with m, km or mi",

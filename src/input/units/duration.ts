@@ -4,7 +4,7 @@ import { type Kind, reader, type Way } from "./quantity.js";
 import { DAY, HOUR, MONTH, YEAR } from "./time.js";
 import { clockTimes, sumsOf, timeParts } from "./timeParts.js";
 
-/** Seconds in one unit of time ("min" → 60); undefined for a word that is none. */
+/** Returns the seconds in a time unit ("min" → 60), or undefined for any other word. */
 export const secondsIn = (unit: string): number | undefined => TIMES.of(unit);
 
 const ACCEPTED = "a number with ms, s, min, h, d, w or y";
@@ -23,8 +23,9 @@ const DURATION: Kind<number> = {
 };
 
 /**
- * Reads a duration such as `500ms`, `30 secs`, `8h`, `1h30`, `5y` into seconds ≥ 0. All but 0 needs its unit; `m` is minutes; a year is
- * 8 766 h and a month a twelfth of it. Parts of a compound go from large to small. A frequency in words, `twice daily`, is its interval.
+ * Parses a duration such as `500ms`, `30 secs`, `8h`, `1h30` or `5y` into seconds ≥ 0. Only 0 may omit its unit. `m` is
+ * minutes, a year is 8,766 h, and a month is a twelfth of that. Compound parts must go from large to small. A frequency
+ * such as `twice daily` gives its interval.
  */
 export const parseDuration = reader(DURATION);
 
@@ -33,7 +34,7 @@ const FREQUENCY = /^(?:(?:once )?every\s|once\s|twice\s|[1-9]\d*(?: times| ?x)\s
 /** Whether a text says in words how often something happens: `every 6 hrs`, `twice daily`, `once a quarter`. */
 export const isFrequency = (text: string): boolean => FREQUENCY.test(text);
 
-/** Every meaning of a frequency, as the time between two occurrences. */
+/** Lists every interpretation of a frequency, as the time between two occurrences. */
 function listIntervals(text: string): readonly Way<number>[] {
   const interval = /^(?:once )?every\s+(.*)$/i.exec(text)?.[1];
   if (interval !== undefined) return listDurations(/^\p{L}/u.test(interval) ? `1 ${interval}` : interval);
@@ -49,7 +50,7 @@ function listIntervals(text: string): readonly Way<number>[] {
     : [];
 }
 
-/** Every meaning of a duration, in seconds. */
+/** Lists every interpretation of a duration, in seconds. */
 export function listDurations(written: string): readonly Way<number>[] {
   const text = asPeriod(written);
   if (/^(?:0+(\.0*)?|zero)$/i.test(text)) return [{ value: 0, written: "0s" }];
@@ -59,7 +60,7 @@ export function listDurations(written: string): readonly Way<number>[] {
   return sumsOf(parts).filter(({ value }) => value <= LONGEST);
 }
 
-/** `PT1H30M`, `P1DT12H`, `P6M`, as ISO 8601 has them. */
+/** Rewrites an ISO 8601 duration (`PT1H30M`, `P1DT12H`, `P6M`) with ordinary units. */
 function asProgramsWrite(text: string): string {
   const [, days, time = ""] = /^p([\d.,ymwd]*)(?:t([\d.,hms]+))?$/i.exec(text) ?? [];
   return days === undefined ? text : `${days.replace(/m/i, "mo")} ${time.replace(/m/i, "min")}`.trim();
@@ -91,10 +92,12 @@ function fault(written: string): ReturnType<NonNullable<Kind<number>["fault"]>> 
   };
 }
 
-/** A duration for people, three digits: `3.5 s`, `52.6 min`, `8 h`, `30 y`; seconds may be +Infinity: "never". */
+/**
+ * Formats seconds for display with three significant digits: `3.5 s`, `52.6 min`, `8 h`, `30 y`. +Infinity is "never".
+ */
 export const formatDuration = (seconds: number): string => inItsUnit(seconds, 3);
 
-/** The same with two digits. */
+/** Formats seconds for display with two significant digits. */
 export const roughDuration = (seconds: number): string => inItsUnit(seconds, 2);
 
 function inItsUnit(seconds: number, digits: number): string {
@@ -109,7 +112,9 @@ function inItsUnit(seconds: number, digits: number): string {
   return seconds < YEAR ? told(DAY, "d") : told(YEAR, "y");
 }
 
-/** A duration as it is written in a scenario, to the digit: `250ms`, `40.95s`; whole minutes and hours stay seconds. */
+/**
+ * Formats seconds at full precision in scenario notation: `250ms`, `40.95s`. Whole minutes and hours stay in seconds.
+ */
 export function writtenDuration(seconds: number): string {
   const digits = (value: number) => String(Number(value.toPrecision(12)));
   return seconds === 0 || seconds >= 1 ? `${digits(seconds)}s` : `${digits(seconds * 1000)}ms`;

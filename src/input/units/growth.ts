@@ -4,10 +4,10 @@ import { reader, type Way } from "./quantity.js";
 import { PERCENT } from "./share.js";
 import { YEAR } from "./time.js";
 
-/** Nothing grows tenfold a year for long; and what shrinks is not gone at once. */
+/** The limits of yearly growth. Nothing grows tenfold a year for long, and nothing shrinks to zero at once. */
 const [LEAST, MOST] = [-0.99, 10];
 
-/** Reads how much more there is each year: `25%`, `25%/y`, `-5%`, `0.25`; as a share of the year before. */
+/** Parses yearly growth (`25%`, `25%/y`, `-5%`, `0.25`) into a fraction of the previous year's value. */
 export const parseGrowth = reader<number>({
   name: "growth a year",
   accepted: "such as 25%, from -99% to 1000%",
@@ -24,7 +24,9 @@ export const parseGrowth = reader<number>({
 
 const isPossible = ({ value }: Way<number>): boolean => value >= LEAST && value <= MOST;
 
-/** A number above 1 may be a percentage whose sign was left out, or a ratio. */
+/**
+ * Lists the interpretations of a growth figure. A bare number above 1 may be a ratio, or a percentage without its sign.
+ */
 function readingsOf({ number, digits }: { number: number; digits: string }, sign: string, unit: string): Way<number>[] {
   const way = (value: number, written: string) => {
     return { value: sign === "-" ? -value : value, written: `${sign}${written}%` };

@@ -30,10 +30,13 @@ const BY_NAME: ReadonlyMap<string, string> = new Map(
   ]),
 );
 
-/** Words and signs of currencies, those that begin with others first. */
+/** Currency names and symbols, longest first so that a prefix never matches too early. */
 const CURRENCY_NAMES = [...BY_NAME.keys()].sort((a, b) => b.length - a.length);
 
-/** The ISO 4217 code behind the names before and after a sum: one of them, or two for the same, `$5000 CAD`. */
+/**
+ * Returns the ISO 4217 code for the names before and after an amount. Either may be given, or both if they agree, as in
+ * `$5000 CAD`.
+ */
 function currencyNamed(before: string, after: string): string | undefined {
   const [one, other] = [before, after].map((name) => BY_NAME.get(name.toLowerCase()));
   if (one === undefined || other === undefined || one === other) return one ?? other;
@@ -42,11 +45,11 @@ function currencyNamed(before: string, after: string): string | undefined {
 
 export interface Money {
   readonly amount: number;
-  /** ISO 4217 code, "USD". */
+  /** The ISO 4217 code, such as "USD". */
   readonly currency: string;
 }
 
-/** Money that flows: an amount of currency each second. */
+/** An amount of money per second. */
 export interface MoneyRate {
   readonly perSecond: number;
   readonly currency: string;
@@ -69,19 +72,21 @@ function sums(text: string): readonly Way<Money>[] {
   }));
 }
 
-/** A sum without its currency says nothing of which is meant. */
+/** Reports an amount without a currency. No currency can be suggested. */
 const sumFault: Kind<Money>["fault"] = (text) =>
   leadingNumber(text) && sums(`$${text}`).length > 0
     ? { message: "has no currency (such as $5000, €20k, 120 USD)" }
     : undefined;
 
-/** Release 0.1.0 took a point for the decimal point and `/m` for a minute. */
+/** Release 0.1.0 read a point as the decimal point and `/m` as per minute. */
 const RELEASED: Kind<unknown>["released"] & object = {
   form: /^(?:[$€£¥₹]|[A-Z]{3})? *[\d.]+(?:[eE][+-]?\d+)? *(?:bn|[kKMB])? *(?:[$€£¥₹]|[A-Z]{3})?(?: *\/ *[GT]B)?(?: *[/-] *[a-zµμ]+)?$/,
   way: 0,
 };
 
-/** Reads an amount of money ≥ 0: `$5000`, `€20k`, `1.5M USD`, `$5,000`; k is thousand, M million, B thousand million. */
+/**
+ * Parses an amount of money ≥ 0: `$5000`, `€20k`, `1.5M USD`, `$5,000`. k is a thousand, M a million and B a billion.
+ */
 export const parseMoney = reader<Money>({
   name: "sum of money",
   accepted: "such as $5000, €20k, 120 USD",
@@ -92,7 +97,7 @@ export const parseMoney = reader<Money>({
   fault: sumFault,
 });
 
-/** Each way to read money per time, as `value` makes one of a sum and the seconds in which it flows. */
+/** Lists every interpretation of money per time. `value` combines an amount with its period in seconds. */
 function flows<T>(text: string, value: (sum: Money, period: number) => T): readonly Way<T>[] {
   const flow = flowIn(text);
   return flow === undefined
@@ -123,15 +128,15 @@ const PER_TIME: Omit<Kind<never>, "ways"> = {
   },
 };
 
-/** Reads money per time: `$5000/min`, `€1M an hour`, `$300/month` (a month of money is a twelfth of a year). */
+/** Parses money per time: `$5000/min`, `€1M an hour`, `$300/month`. A month is a twelfth of a year. */
 export const parseMoneyRate = reader<MoneyRate>({ ...PER_TIME, ways: rates });
 
-/** What somebody is paid: for the time at work, where that is said by the hour or the day; else for all the time there is. */
+/** A person's pay. An hourly or daily wage applies to time worked; any other applies to calendar time. */
 export interface Wage extends MoneyRate {
   readonly paidBy: "hour" | "day" | "calendar";
 }
 
-/** Reads what somebody costs: `$30/h` or `$240/d` while they work, `$60000/y` whether they do or not. */
+/** Parses a wage: `$30/h` or `$240/d` for time worked, or `$60000/y` regardless of it. */
 export const parseWage = reader<Wage>({
   ...PER_TIME,
   ways: (text) =>
@@ -141,13 +146,13 @@ export const parseWage = reader<Wage>({
     })),
 });
 
-/** What a terabyte costs, to send or to keep for a time. */
+/** The price of transferring a terabyte, or of storing one per unit of time. */
 export type MoneyPerTerabyte = (Money | MoneyRate) & { readonly per: "terabyte" };
 
 const TERABYTE = 1e12;
 const PER_DATA = /^(.*?)\s*(?:\/|per\s)\s*([a-z]+)(?:\s*(?:[/-]|per\s|a\s)\s*([a-z]+))?$/i;
 
-/** Reads the price of data, `$0.02/GB` to send it, `$0.08/GB-month` or `$80/TB/y` to keep it, into that of a terabyte. */
+/** Parses a transfer price (`$0.02/GB`) or a storage price (`$0.08/GB-month`, `$80/TB/y`) into a price per terabyte. */
 export const parseMoneyPerData = reader<MoneyPerTerabyte>({
   name: "price of data",
   accepted: "such as $0.02/GB, $0.08/GB-month",

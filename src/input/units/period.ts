@@ -2,10 +2,12 @@ import type { Way } from "./quantity.js";
 import { DAY, HOUR, MONTH, YEAR } from "./time.js";
 import { type UnitTable, unitTable } from "./unitTable.js";
 
-/** Beyond any use, and still far from where squares and products of times are no numbers any more. Seconds. */
+/**
+ * The longest accepted duration, in seconds. It exceeds any real use, yet squares and products of times stay finite.
+ */
 export const LONGEST = 1e15 * YEAR;
 
-/** Units of time, in seconds; who writes them in another language means nothing else by them. */
+/** Time units in seconds, including unambiguous names from other languages. */
 export const TIMES: UnitTable = unitTable(
   [
     [1e-9, "ns", "nsec", "nanosecond"],
@@ -37,7 +39,7 @@ const MONTHS = unitTable(
   [[1, "monat", "monate", "monaten", "mois", "mes", "meses", "mese", "mesi", "maand"]],
 );
 
-/** Seconds in a month or a quarter; undefined for any other word. */
+/** Returns the seconds in a month or a quarter, or undefined for any other word. */
 export function lookUpCalendarUnit(word: string): number | undefined {
   const months = MONTHS.of(word);
   return months === undefined ? undefined : months * MONTH;
@@ -55,13 +57,13 @@ const ADVERBS: ReadonlyMap<string, string> = new Map([
   ["pa", "y"],
 ]);
 
-/** `daily`, or cron's `@daily`, as the time that it names, `1d`. */
+/** Rewrites `daily`, or cron's `@daily`, as its period, `1d`. Other text is unchanged. */
 export const asPeriod = (text: string): string => {
   const unit = ADVERBS.get(text.toLowerCase().replace(/^@/, ""));
   return unit === undefined ? text : `1${unit}`;
 };
 
-/** What comes so often, and how often: "$5000" and "min" of `$5000/min`, `$5000 per minute`, `$5000 a minute`. */
+/** The two halves of a rate: "$5000" and "min" for `$5000/min`, `$5000 per minute` or `$5000 a minute`. */
 export interface Flow {
   readonly of: string;
   readonly per: string;
@@ -70,7 +72,7 @@ export interface Flow {
 const PER = /^(.*?)\s*(?:\/|(?:(?<=[\d\s])|^)(?:per|pro|par|por|an?|each|every)\s)\s*([\p{L}.]+)$/iu;
 const ADVERB = /^(.*\S)\s+([a-z]+ly|p\.? ?a\.?)$/i;
 
-/** Parts a text at its last "per"; undefined where it says no time. */
+/** Splits a text at its last "per" or equivalent. Returns undefined if it names no period. */
 export function flowIn(text: string): Flow | undefined {
   const [, of, per] = PER.exec(text) ?? [];
   if (of !== undefined && per !== undefined) return { of, per };
@@ -79,7 +81,10 @@ export function flowIn(text: string): Flow | undefined {
   return what === undefined || period === undefined ? undefined : { of: what, per: period };
 }
 
-/** The seconds that a period can mean. Where months are usual, as for money, "m" is a minute or a month; elsewhere only "M" is. */
+/**
+ * Lists the lengths in seconds that a period can mean. "M" is a minute or a month; so is "m" where `months` are common,
+ * as for money.
+ */
 export function periods(word: string, months = false): readonly Way<number>[] {
   if (word === "M" || (word === "m" && months)) return [way(60, "min"), way(MONTH, "month")];
   if (word === "a") return [way(YEAR, "y")];

@@ -3,19 +3,19 @@ import { editDistance } from "../diagnostics/nearest.js";
 import { quote } from "../diagnostics/problem.js";
 import { LONGEST_QUANTITY, plain } from "./digits.js";
 
-/** The outcome of reading a quantity: a value, or what is wrong with it and what was meant, where that is known. */
+/** The result of parsing a quantity: a value, or an error message with an optional suggestion. */
 export type Parsed<T> =
   | { readonly value: T; readonly warning?: string }
   | {
       readonly message: string;
       readonly suggestion?: string | undefined;
-      /** The message names several things that were possibly meant. */
+      /** Set if the text has several meanings, which the message lists. */
       readonly isUnclear?: true;
-      /** The meaning that release 0.1.0 gave this ambiguous text. See `resolveAmbiguity`. */
+      /** The meaning that release 0.1.0 gave this ambiguous text. See `parseWithLegacyFallback`. */
       readonly fallback?: { readonly written: string; readonly warning: string };
     };
 
-/** One thing that a text can mean: its value, and how to write it so that it means nothing else. */
+/** One possible meaning of a text: its value, and an unambiguous way to write it. */
 export interface Way<T> {
   readonly value: T;
   readonly written: string;
@@ -23,30 +23,33 @@ export interface Way<T> {
   readonly warning?: string | undefined;
 }
 
-/** What people write for one kind of quantity. */
+/** The syntax of one kind of quantity, from which `createQuantityParser` builds a parser. */
 export interface Kind<T> {
-  /** "duration" */
+  /** The name used in messages, such as "duration". */
   readonly name: string;
-  /** "a number with ms, s, min…", "such as $5000" */
+  /** A hint on the accepted input: "a number with ms, s, min…" or "such as $5000". */
   readonly accepted: string;
-  /** Its units in full, for slips of the pen. */
+  /** The unit names, for typo suggestions. */
   readonly words: readonly string[];
-  /** Everything that a text can mean and that there can be; the text is as `plain` makes it. */
+  /** Lists every valid interpretation of a text that has passed through `normalizeQuantityText`. */
   ways(text: string): readonly Way<T>[];
-  /** The comparison that may stand before a value: "upper" accepts `<= 4h`, "lower" accepts `>= 99.95%`. */
+  /** The comparison that may precede a value: "upper" accepts `<= 4h`, "lower" accepts `>= 99.95%`. */
   readonly bound?: Bound;
   /** The ambiguous texts that release 0.1.0 accepted, and the index of the meaning it gave them (-1 is the last). */
   readonly released?: { readonly form: RegExp; readonly way: 0 | -1 };
-  /** What is wrong with a text that means nothing, where more can be said than that; and what was meant, where that is known. */
+  /**
+   * Explains why a text has no interpretation, with an optional suggestion. Returns undefined to use the generic
+   * message.
+   */
   fault?(text: string): { readonly message: string; readonly suggestion?: string | undefined } | undefined;
 }
 
-/** Texts that are remembered for each kind: a plan reads the same ones for hundreds of designs. */
+/** How many texts are cached per kind. A plan parses the same ones for hundreds of designs. */
 const REMEMBERED = 10_000;
 
 /**
- * The one reader of quantities. It takes what has one meaning, and names both where there are two; what it suggests it has read itself,
- * and it means what the text says.
+ * Creates the parser for a kind of quantity. It accepts a text with exactly one interpretation and lists the meanings
+ * of an ambiguous one. Its suggestions are verified to parse and keep the text's meaning.
  */
 export function reader<T>(kind: Kind<T>): (text: string) => Parsed<T> {
   const read = remembered((text: string) => readOnce(kind, text), new BoundedCache(REMEMBERED));
@@ -77,13 +80,13 @@ function readOnce<T>(kind: Kind<T>, text: string): Parsed<T> {
   return refusal(kind, text, boundOf(kind, typed) ?? slipOf(kind, typed));
 }
 
-/** The warning for a value that has several meanings and is read as one of them. */
+/** Returns the warning for an ambiguous value that is read as `chosen`. */
 export const describeAmbiguity = (text: string, meanings: readonly string[], chosen: string): string =>
   `${quote(text)} can mean ${meanings.join(" or ")}, and is read as ${chosen}. Write the one you mean`;
 
 /**
- * Parses a text of a scenario or a flag. An ambiguous text that release 0.1.0 accepted keeps the meaning it had there, with a warning
- * that the caller has to show. Other ambiguous texts are refused.
+ * Parses a value from a scenario or a flag. An ambiguous text that release 0.1.0 accepted keeps the meaning it had
+ * there, with a warning that the caller must show. Other ambiguous texts are rejected.
  */
 export function resolveAmbiguity<T>(parse: (text: string) => Parsed<T>, text: string): Parsed<T> {
   const parsed = parse(text);
@@ -105,13 +108,19 @@ export const stripBound = (text: string, bound: Bound): string => text.replace(B
 /** Whether a text begins with a comparison, as `<= 4h` and `at least 99%` do. */
 export const hasBound = (text: string): boolean => Object.values(BOUNDS).some((bound) => bound.test(text.trim()));
 
-/** The value in `<60s`, `>= 99.9%`, `about 5 min`: a field says by itself whether it is the least or the most. */
+/**
+ * Suggests the bare value of `<60s`, `>= 99.9%` or `about 5 min`, since a field already implies whether it is a minimum
+ * or a maximum.
+ */
 function boundOf<T>(kind: Kind<T>, text: string): string | undefined {
   const value = /^(?:[<>]=?|[=≤≥]|about\b|approx\b\.?|ca\b\.?)\s*(.+)$/i.exec(text)?.[1];
   return value !== undefined && different(kind.ways(value)).length === 1 ? value : undefined;
 }
 
-/** What one of several readers makes of a text; where none can, what is unclear, or else what the last one says. */
+/**
+ * Returns the first successful result of several parsers. If all fail, returns the first ambiguity error, or else the
+ * last error.
+ */
 export function firstOf<T>(text: string, readers: readonly ((text: string) => Parsed<T>)[]): Parsed<T> {
   const reads = readers.map((read) => read(text));
   return reads.find((read) => "value" in read) ?? reads.find((read) => "isUnclear" in read) ?? reads.at(-1)!;
@@ -129,10 +138,10 @@ function refusal<T>(kind: Kind<T>, text: string, suggestion?: string): Parsed<ne
 
 const one = ({ name }: Kind<unknown>): string => `${/^[aeio]/.test(name) ? "an" : "a"} ${name}`;
 
-/** Letters from which on a word can be told from others though a letter is wrong. */
+/** The shortest word for which a one-letter typo is corrected. */
 const LONG_ENOUGH = 3;
 
-/** The text with its one misspelt word put right, if only one meaning comes of that. */
+/** Returns the text with one misspelled unit corrected, if all corrections give the same value. */
 function slipOf<T>(kind: Kind<T>, text: string): string | undefined {
   const found = [...text.matchAll(/[a-zμ]+/gi)].flatMap(({ 0: word, index }) => {
     if (word.length < LONG_ENOUGH) return [];
@@ -140,7 +149,7 @@ function slipOf<T>(kind: Kind<T>, text: string): string | undefined {
       .filter((other) => other.length >= LONG_ENOUGH && editDistance(word.toLowerCase(), other.toLowerCase()) === 1)
       .map((other) => text.slice(0, index) + other + text.slice(index + word.length));
   });
-  // "hors" is hours rather than hrs.
+  // Prefer longer corrections: "hors" is "hours" rather than "hrs".
   found.sort((a, b) => b.length - a.length);
   const ways = found.flatMap((written) => kind.ways(written).map(({ value }) => ({ value, written })));
   const meant = different(ways);

@@ -12,12 +12,15 @@ const RATE: Kind<number> = {
     flowIn(text) ? undefined : { message: "does not say in which time (a rate is a number per s, min, h, d, w or y)" },
 };
 
-/** Reads how often something happens, `2/y`, `0.001/h`, `2.9%/y`, `AFR 2.9%`, into events a second ≥ 0. */
+/** Parses an event rate (`2/y`, `0.001/h`, `2.9%/y`, `AFR 2.9%`) into events per second ≥ 0. */
 export const parseRate = reader(RATE);
 
 const COUNTED = /^(%|percent|times|x|failures?|faults?|outages?|crash(?:es)?|events?|incidents?)?$/i;
 
-/** How makers of parts state it: disks in per cent a year (AFR), electronics in failures in 10⁹ hours (FIT). */
+/**
+ * Rewrites datasheet notation as a plain rate: AFR (percent per year, for disks) and FIT (failures per 10⁹ hours, for
+ * electronics).
+ */
 const asRate = (text: string): string =>
   text
     .replace(/^afr(?: of |\s*=?\s*)(\S.*%)$/i, "$1/y")
@@ -43,7 +46,7 @@ function ways(written: string): readonly Way<number>[] {
     .filter(({ value }) => value === 0 || value * LONGEST >= 1);
 }
 
-/** `1/5y`, `1 per 5 years`, `every 5 years` */
+/** Interprets a rate whose period is a full duration: `1/5y`, `1 per 5 years`, `every 5 years`. */
 function inSeveral(text: string): readonly Way<number>[] {
   const [, of = "", time = ""] = /^(.*?)\s*(?:\/|\b(?:per|in|every)\s)\s*(\d.*)$/i.exec(text) ?? [];
   const amount = leadingNumber(of === "" ? "1" : of);

@@ -1,9 +1,12 @@
 import { DAY, HOUR, MINUTE } from "./time.js";
 
-/** Up to the next time of three digits, in the unit a person would use: what is printed is then what was judged. Seconds. */
+/**
+ * Rounds seconds up to three significant digits in the display unit, so that the printed value is the one that was
+ * evaluated.
+ */
 export const roundedUp = (seconds: number): number => rounded(seconds, Math.ceil);
 
-/** Down to the last such time. */
+/** Rounds seconds down to three significant digits in the display unit. */
 export const roundedDown = (seconds: number): number => rounded(seconds, Math.floor);
 
 function rounded(seconds: number, whole: (x: number) => number): number {

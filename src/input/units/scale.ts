@@ -1,6 +1,6 @@
 import { editDistance } from "../diagnostics/nearest.js";
 
-/** Words for thousands and more; a small m is a million too, as nobody counts in thousandths. */
+/** Multiplier words. A lowercase m also means a million, because nobody counts in thousandths. */
 const WORTH: ReadonlyMap<string, number> = new Map([
   ["", 1],
   ["dozen", 12],
@@ -28,15 +28,15 @@ const WORTH: ReadonlyMap<string, number> = new Map([
   ["trillion", 1e12],
 ]);
 
-/** What a word multiplies by, "" by 1; undefined for one that does not. */
+/** Returns the factor of a multiplier word such as "k" or "million", 1 for "", and undefined for any other word. */
 export const scaleOf = (word: string): number | undefined =>
   WORTH.get(word.toLowerCase().replace(/(?<=[a-z]{4})s$/, ""));
 
-/** Words of size that are not supported, or that mean different sizes in different languages (`mil`, `Bio`, `Billionen`). */
+/** Multiplier words that are unsupported, or whose size differs between languages (`mil`, `Bio`, `Billionen`). */
 const OTHER_SIZES =
   /^(?:[a-z]*illi?(?:on|ard)[a-z]*|(?:b|m|tr)ils?|(?:m|tr)ill|mil(?:a|le|liers?|joen|jard)|[bt]r?(?:io|ln?)|trn|mia|mld|mds?|thou|lacs?|cr|myriads?|kilo|mega|giga|tera|peta|exa)$/i;
 
-/** Whether a word that `scaleOf` does not know is probably a size all the same, or a misspelled one. */
+/** Whether a word unknown to `magnitudeWordToFactor` is probably an unsupported or misspelled multiplier. */
 export function resemblesScale(word: string): boolean {
   if (OTHER_SIZES.test(word) || /^[PEZ]$/.test(word)) return true;
   return [...WORTH.keys()].some((known) => known.length > 6 && editDistance(word.toLowerCase(), known) === 1);

@@ -4,7 +4,7 @@ import { type Kind, reader, type Way } from "./quantity.js";
 const WORDS = ["zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
 export const PERCENT = /^(?:%|percent|per cent|pct|prozent)$/i;
 
-/** Shares as people write them; `one` says what 1 alone may mean. */
+/** Defines the syntax of a fraction. `bareOne` lists what a bare `1` may mean. */
 const shares = (one: readonly Way<number>[], bound: "upper" | "lower"): Kind<number> => ({
   name: "share",
   accepted: "0% to 100%, or a ratio from 0 to 1",
@@ -31,15 +31,15 @@ const WHOLE: Way<number> = { value: 1, written: "100%" };
 const PERCENT_OR_WHOLE: readonly Way<number>[] = [{ value: 0.01, written: "1%" }, WHOLE];
 
 /**
- * Reads a share of one in [0, 1]: `99.95%`, the ratio `0.9995`, or `four nines`; above 1 there are only percentages. 1 alone is the whole
- * as a ratio, or a hundredth of it whose % was left out; 1.0 is a ratio.
+ * Parses a fraction in [0, 1]: `99.95%`, the ratio `0.9995`, or `four nines`. A number above 1 is a percentage. A bare
+ * `1` is ambiguous (1% or 100%), but `1.0` is a ratio.
  */
 export const parseShare = reader<number>(shares(PERCENT_OR_WHOLE, "lower"));
 
-/** Parses a share that is an upper limit, such as the time spent degraded: `0.1%` or `< 0.1%`. */
+/** Parses a fraction that is an upper limit, such as the time spent degraded: `0.1%` or `< 0.1%`. */
 export const parseMaxShare = reader<number>(shares(PERCENT_OR_WHOLE, "upper"));
 
-/** The same of what is told beside something else, as a spare's failure rate beside a busy node's: 1 is as much as that. */
+/** Parses a ratio in [0, 1], such as a spare's failure rate relative to an active node's. A bare `1` means 100%. */
 export const parseRatio = reader<number>(shares([WHOLE], "lower"));
 
 function readingsOf({ number, digits }: Digits, unit: string, one: readonly Way<number>[]): readonly Way<number>[] {
@@ -51,12 +51,12 @@ function readingsOf({ number, digits }: Digits, unit: string, one: readonly Way<
   return [percent];
 }
 
-/** Digits of a share in per cent beyond which a double says nothing any more. */
+/** The most decimals of a percentage that are meaningful in a double. */
 const MOST_DECIMALS = 11;
 
 /**
- * A share of one in per cent, with three digits of its distance from nothing or from the whole, whichever is nearer: "1.25%",
- * "99.9994%". Never rounded to nothing or to the whole: what is nearer than can be told is "less than …" or "more than …".
+ * Formats a fraction as a percentage, with three significant digits of its distance from 0 or 1, whichever is nearer:
+ * "1.25%", "99.9994%". It never rounds to 0% or 100%, and shows "less than …" or "more than …" instead.
  */
 export function formatShare(share: number): string {
   if (share === 0 || share === 1) return `${100 * share}%`;

@@ -4,27 +4,27 @@ import type { Way } from "./quantity.js";
 import { scaleOf } from "./scale.js";
 import { DAY, HOUR } from "./time.js";
 
-/** One part of a duration, `30min`, in each way that its digits can be read. */
+/** One part of a duration, such as `30min`, with every interpretation of its digits. */
 export interface TimePart {
   readonly readings: readonly Digits[];
-  /** Seconds. */
+  /** Seconds per unit. */
   readonly unit: number;
   readonly word: string;
 }
 
 const WORD = /^\p{L}+/u;
-/** Lives of parts are told in thousands and millions of hours. */
+/** Component lifetimes are quoted in thousands and millions of hours. */
 const SCALED = /^([kM]|thousand|million|mio|mln)\b\.?\s+(?=\p{L})/iu;
 const BETWEEN = /^\s*(?:[.,&+]|and\b)?\s*/i;
 
-/** The parts of `1h 30min`; undefined where something is no part of a duration. */
+/** Splits a duration such as `1h 30min` into its parts. Returns undefined if any part is invalid. */
 export function timeParts(text: string): TimePart[] | undefined {
   const parts: TimePart[] = [];
   for (let rest = text; rest !== ""; ) {
     const amount = unscaled(leadingNumber(rest));
     if (amount === undefined) return undefined;
     const word = WORD.exec(amount.rest)?.[0] ?? "";
-    // Alone it may be minutes or months.
+    // In the first part, M may mean minutes or months.
     if (word === "M" && parts.length === 0) return undefined;
     const unit = TIMES.of(word) ?? lookUpCalendarUnit(word) ?? lesser(amount.rest, parts.at(-1));
     if (unit === undefined) return undefined;
@@ -34,7 +34,7 @@ export function timeParts(text: string): TimePart[] | undefined {
   return parts;
 }
 
-/** `1.2 million hours` as 1200000 hours. */
+/** Expands `1.2 million hours` to 1200000 hours. */
 function unscaled(amount: LeadingNumber | undefined): LeadingNumber | undefined {
   const [said, word = ""] = SCALED.exec(amount?.rest ?? "") ?? [];
   if (amount === undefined || said === undefined || word === "m") return amount;
@@ -45,11 +45,14 @@ function unscaled(amount: LeadingNumber | undefined): LeadingNumber | undefined 
   return { readings, rest: amount.rest.slice(said.length) };
 }
 
-/** What a number at the end is of, behind an hour or a minute: `1h30`. */
+/** Returns the implied unit of a trailing number after hours or minutes, as in `1h30`. */
 const lesser = (rest: string, before: TimePart | undefined): number | undefined =>
   rest === "" && (before?.unit === HOUR || before?.unit === 60) ? before.unit / 60 : undefined;
 
-/** Lives are told in thousands of hours, and no person ends decimals with a zero after two others: `50.000h`, `87.600h`. */
+/**
+ * Also reads `50.000h` and `87.600h` as thousands. Lifetimes are quoted in thousands of hours, and nobody writes a zero
+ * as a third decimal.
+ */
 function inHours(readings: readonly Digits[], unit: number): readonly Digits[] {
   const [, whole, after] = /^([1-9]\d{0,2})\.(\d\d0)$/.exec(readings[0]!.digits) ?? [];
   if (unit !== HOUR || whole === undefined) return readings;
@@ -57,7 +60,7 @@ function inHours(readings: readonly Digits[], unit: number): readonly Digits[] {
   return [readings[0]!, { number: Number(digits), digits }];
 }
 
-/** All that the parts can come to. */
+/** Returns every total that the interpretations of the parts can add up to. */
 export const sumsOf = (parts: readonly TimePart[]): readonly Way<number>[] =>
   parts.reduce<readonly Way<number>[]>(
     (before, { readings, unit, word }) =>
@@ -72,7 +75,7 @@ export const sumsOf = (parts: readonly TimePart[]): readonly Way<number>[] =>
 
 const CLOCK = /^(\d{1,4}):([0-5]\d)(?::([0-5]\d))? ?([a-z]*)$/i;
 
-/** Hours, minutes and seconds as clocks show them: `1:30:00`, `1:30h`; and `1:30`, which may be either. */
+/** Interprets a duration in clock notation: `1:30:00`, `1:30h`, or the ambiguous `1:30` (hours or minutes). */
 export function clockTimes(text: string): readonly Way<number>[] {
   const [, first, second, third, word = ""] = CLOCK.exec(text) ?? [];
   const unit = word === "" ? undefined : (TIMES.of(word) ?? DAY);

@@ -3,13 +3,16 @@ import { flowIn, periods } from "./period.js";
 import { type Parsed, reader } from "./quantity.js";
 import { parseMaxShare, parseShare } from "./share.js";
 
-/** Reads how much of all time something may take, in [0, 1]: `1h/month`, `8h a year`, `0.1%`; a month is a twelfth of a year. */
+/** Parses a fraction of time in [0, 1]: `1h/month`, `8h a year` or `0.1%`. A month is a twelfth of a year. */
 export function parseTimeShare(text: string): Parsed<number> {
   const share = parseMaxShare(text);
   return "value" in share || share.isUnclear || /^[\d.,\s]*%?$/.test(text) ? share : parseTimes(text);
 }
 
-/** Parses an availability, written as a share (`99.9%`) or as the downtime it allows (`43 min/month`), into a share in [0, 1]. */
+/**
+ * Parses an availability, written as a percentage (`99.9%`) or as the downtime it allows (`43 min/month`), into a
+ * fraction in [0, 1].
+ */
 export function parseAvailability(text: string): Parsed<number> {
   const share = parseShare(text);
   if ("value" in share || !flowIn(text.trim())) return share;

@@ -1,16 +1,16 @@
 type Units = readonly (readonly [worth: number, ...words: string[]])[];
 
-/** Words for units. */
+/** A lookup table of unit names. */
 export interface UnitTable {
-  /** In the singular and the plural, those that may be advised. */
+  /** The names that may be suggested, in singular and plural. */
   readonly words: readonly string[];
-  /** What one of them is worth; undefined for a word that is none. */
+  /** Returns the size of a unit, or undefined for an unknown name. */
   of(word: string): number | undefined;
 }
 
 /**
- * Units by what they are worth, each with its words in small letters and the singular; they are known in any, with a stop too.
- * @param foreign what they are called in other languages.
+ * Creates a table from unit sizes and their lowercase singular names. Lookups ignore case, plurals and periods.
+ * @param foreign names in other languages, which are accepted but never suggested.
  */
 export function unitTable(units: Units, foreign: Units = []): UnitTable {
   const known = new Map(
@@ -19,9 +19,9 @@ export function unitTable(units: Units, foreign: Units = []): UnitTable {
   return {
     words: units.flatMap(([, ...words]) => words.flatMap((word) => [word, `${word}s`])),
     of(word) {
-      // The sign of millionths is a letter of its own beside the Greek one.
+      // The micro sign is a different code point from the Greek letter mu.
       const small = word.toLowerCase().replaceAll(".", "").replace("µ", "μ");
-      // The "s" of "ms" is no plural.
+      // The "s" of "ms" is not a plural.
       return known.get(small) ?? (/..s$/.test(small) ? known.get(small.slice(0, -1)) : undefined);
     },
   };

@@ -4,10 +4,13 @@ import { reader } from "./quantity.js";
 const DAYS = ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"];
 const RANGE = /^([a-z]{2,}) ?(?:-|\.\.|to |through )\s*([a-z]{2,})$/i;
 
-/** The day's number from 1 for Monday, by its name or an abbreviation; 0 for any other word. */
+/** Returns a weekday's number (1 for Monday) from its name or an abbreviation, or 0 for any other word. */
 const findDay = (word = "?"): number => DAYS.findIndex((day) => day.startsWith(word.toLowerCase())) + 1;
 
-/** Parses the days of a week, `Mon-Fri`, `24x7` or `5`, into their number. The simulated week begins on Monday, so a range must too. */
+/**
+ * Parses `Mon-Fri`, `24x7` or `5` into a number of days per week. The simulated week begins on Monday, so a range must
+ * too.
+ */
 export const parseWeekdays = reader<number>({
   name: "range of weekdays",
   accepted: "such as Mon-Fri, or 1 to 7 days from Monday",

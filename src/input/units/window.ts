@@ -32,7 +32,7 @@ export function parseWindow(text: string): Parsed<number> {
   return { message: `${quote(text)} is not between a minute and 10 years (such as 30d)` };
 }
 
-/** Names a window for use before a noun or after "per": "30 days", "month", "12 h". */
+/** Formats an SLO window for use before a noun or after "per": "30 days", "month", "12 h". */
 export function formatWindow(seconds: number): string {
   const [name] = [...PERIODS].find(([, length]) => length === seconds) ?? [];
   return name ?? (seconds % DAY === 0 ? `${seconds / DAY} days` : formatDuration(seconds));

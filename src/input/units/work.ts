@@ -5,7 +5,7 @@ import { flowIn, periods, TIMES } from "./period.js";
 import { reader, type Way } from "./quantity.js";
 import { resemblesScale, scaleOf } from "./scale.js";
 
-/** What is done, as far as a letter for thousands may stand before it: `4kreq/s`. */
+/** Nouns for units of work, which may directly follow a multiplier letter, as in `4kreq/s`. */
 const DONE =
   /^(?:re?qs?|requests?|q|quer(?:y|ies)|ops?|operations?|io|tx|txns?|trans|transactions?|msgs?|messages?|events?|hits?|calls?|jobs?|orders?|packets?|pkts?|rows?|writes?|reads?|users?|tokens?|records?|pages?|views?|visits?|sessions?|images?|frames?|inferences?|payments?|samples?|tok)$/i;
 
@@ -13,10 +13,10 @@ const DONE =
 const QUALIFIER =
   /^(?:of|r|x|https?|api|web|sql|db|dns|get|put|post|new|peak|total|output|input|page|login|unit|item|file|email|doc|conn)$/i;
 
-/** `rps`, `qps`, `rpm`, `iops` */
+/** Matches abbreviations such as `rps`, `qps`, `rpm` and `iops`. */
 const PER_SHORT = /(?<=^|[\d\sk]|[\dkmg ])(?:re?q?|q|t|tx|op|io|o|i)p([smh])$/i;
 
-/** Reads a rate of work, `1200/s`, `50/min`, `4k requests/s`, `2 million/day`, into units of work a second ≥ 0. */
+/** Parses a rate of work (`1200/s`, `50/min`, `4k requests/s`, `2 million/day`) into units of work per second ≥ 0. */
 export const parseWorkRate = reader<number>({
   name: "rate of work",
   accepted: "a number per s, min, h or d",
@@ -68,13 +68,17 @@ const lookUpSize = (word: string): number | undefined =>
 const isUnsupportedSize = (word: string): boolean =>
   scaleOf(word) === undefined && !DONE.test(word) && resemblesScale(word);
 
-/** Whether a word clearly names what is counted. Sizes are not used in the plural after a number, and the known ones are looked up first. */
+/**
+ * Whether a word clearly names what is counted. Multipliers are not used in the plural after a number, and the known
+ * ones are looked up first.
+ */
 const isName = (word: string): boolean => DONE.test(word) || QUALIFIER.test(word) || /^[a-z]{3,}s$/i.test(word);
 
 /**
- * Every meaning of the words between the number and its period, as a factor: `k requests`, `MB`, `hundred thousand`. No word that could
- * be a size is ignored silently: it is applied, refused or named in a warning.
- * @param mayBeBytes whether the rate is a whole number per second, where a lone B or T is probably a unit and not a size.
+ * Lists every factor that the words between the number and its period can mean: `k requests`, `MB`, `hundred thousand`.
+ * A word that could be a multiplier is never silently ignored: it is applied, rejected or named in a warning.
+ * @param mayBeBytes whether the rate is an integer per second, where a lone B or T is probably a unit and not a
+ * multiplier.
  */
 function listSizes(unit: string, { text, mayBeBytes }: { text: string; mayBeBytes: boolean }): readonly Way<number>[] {
   if (unit === "" || DONE.test(unit)) return [ONE];
@@ -91,10 +95,10 @@ function listSizes(unit: string, { text, mayBeBytes }: { text: string; mayBeByte
   if (sizes.length === 0 && !/^[a-z]+(?: [a-z]+)*$/i.test(unit)) return [];
   if (names.some((word) => word.length > 1 && scaleOf(word) !== undefined)) return [];
   const value = sizes.reduce((product, word) => product * lookUpSize(word)!, 1);
-  // "4kunits" are thousands, "4 kittens" are not; of "4kittens" nobody can tell.
+  // "4kunits" means thousands and "4 kittens" does not, so "4kittens" is ambiguous.
   const letter = sizes.length === 0 ? /\d([kMG])[a-z]+\b/.exec(text)?.[1] : undefined;
   if (letter !== undefined) return [ONE, { value: scaleOf(letter)!, written: letter }];
-  // In "2Bwidgets" the first letter may be a size too.
+  // In "2Bwidgets" the first letter may also be a multiplier.
   const unknown = sizes.length === 0 && /\d[KBT][a-z]/.test(text) ? names[0] : names.find((word) => !isName(word));
   const warning =
     unknown &&

@@ -2,20 +2,23 @@ import { Document, isScalar } from "yaml";
 import { printable } from "../diagnostics/printable.js";
 import type { PathPart } from "../diagnostics/problem.js";
 
-/** A field of a document: where it stands, what it holds, and what a reader should know about it. */
+/** A field to write to a YAML document: its path, its value and an optional comment. */
 export interface Field {
   readonly path: readonly PathPart[];
   readonly value: unknown;
   readonly comment?: string | undefined;
 }
 
-/** A line may be so long: what people read without turning their heads. */
+/** The maximum line width of the output. */
 const LINE = 120;
 
-/** Where editors and parsers see the end of a line. */
+/** Everything that editors and parsers treat as a line ending. */
 const LINE_END = /\r\n|[\n\r\u0085\u2028\u2029]/;
 
-/** Fields as a YAML document, each with its comment; blocks on the way are made. `heading` comes first, in lines of their own. */
+/**
+ * Formats fields as a YAML document with their comments, creating parent blocks as needed. `heading` comes first, as
+ * comment lines.
+ */
 export function commentedYaml(fields: readonly Field[], heading: readonly string[]): string {
   const document = new Document({});
   for (const { path, value, comment } of fields) {
@@ -27,5 +30,5 @@ export function commentedYaml(fields: readonly Field[], heading: readonly string
   return `${top}\n${document.toString({ lineWidth: LINE, flowCollectionPadding: false })}`;
 }
 
-/** A text that people gave, a title for one, as lines that each may stand behind a "#". */
+/** Splits user-supplied text, such as a title, into lines that are safe to put after a "#". */
 const linesOf = (text: string): string[] => text.trimEnd().split(LINE_END).map(printable);

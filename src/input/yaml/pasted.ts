@@ -1,13 +1,13 @@
-/** A string, which is kept, or a comment as programmers write it. */
+/** Matches a string, which is kept, or a C-style comment. */
 const IN_JSON = /(?<!\\)"(?:[^"\\\n]|\\.)*"|'[^'\n]*'|(?<=^|[\s,{}[\]])(?:\/\/[^\n]*|\/\*[\s\S]*?\*\/)/g;
 
-/** Blanks in place of what is no part of the document, so that all else keeps its place. */
+/** Replaces text with spaces, so that the source locations of everything else are preserved. */
 const blanked = (text: string): string => text.replace(/[^\n]/g, " ");
 
-/** A bracket, behind comments or none. */
+/** Matches an opening bracket, optionally preceded by comments. */
 const JSON_BEGINS = /^\s*(?:(?:\/\/[^\n]*\n|\/\*(?:[^*]|\*(?!\/))*\*\/)\s*)*[{[]/;
 
-/** JSON without its comments, which no standard knows and many editors write. */
+/** Blanks out comments in JSON, which the standard forbids but many editors write. */
 export function withoutJsonComments(text: string): string {
   if (!JSON_BEGINS.test(text) || !/\/[/*]/.test(text)) return text;
   return text.replace(IN_JSON, (part) => (part.startsWith("/") ? blanked(part) : part));
@@ -15,7 +15,7 @@ export function withoutJsonComments(text: string): string {
 
 const FENCE = /^[ \t]*(?:`{3,}|~{3,})[^`\n]*$/gm;
 
-/** What stands between the fences that Markdown has round a file; undefined where there are none, or more than one such block. */
+/** Blanks out everything outside a Markdown code fence. Returns undefined unless there is exactly one fenced block. */
 export function insideFence(text: string): string | undefined {
   const [open, close, ...others] = [...text.matchAll(FENCE)];
   if (open === undefined || others.length > 0) return undefined;
@@ -24,10 +24,13 @@ export function insideFence(text: string): string | undefined {
   return blanked(text.slice(0, from)) + text.slice(from, to) + blanked(text.slice(to));
 }
 
-/** A comparison or a cron macro where a value begins. YAML reserves `>` and `@` there. */
+/** Matches a comparison or a cron macro at the start of a value, where YAML reserves `>` and `@`. */
 const RESERVED =
   /(?<=^[ \t]*|(?<!title|description): +|[-,] +|\[)(?:>=? *(?=\d)|@(?=(?:hour|dai|week|month|year|annual)ly\b))/gim;
 
-/** Makes `>= 99.9%` and `@hourly` plain YAML values with the same meaning. The text keeps its length, so that places stay. */
+/**
+ * Turns `>= 99.9%` and `@hourly` into plain YAML scalars with the same meaning. The length is unchanged, which
+ * preserves source locations.
+ */
 export const escapeReservedSigns = (text: string): string =>
   text.replace(RESERVED, (sign) => (sign === "@" ? " " : "≥".padEnd(sign.length)));

@@ -1,11 +1,13 @@
-/** Blanks that look like a space and are none: of web pages and word processors. */
+/** Characters that look like a space, as produced by web pages and word processors. */
 const LIKE_SPACE = "\\u00a0\\u1680\\u2000-\\u200b\\u202f\\u205f\\u3000\\ufeff";
-/** Where YAML reads meaning into blanks: before the first letter of a line, and after the colon of its key. */
+/**
+ * Matches a tab or Unicode space where whitespace is significant in YAML: in the indentation, or after a key's colon.
+ */
 const MEANT = new RegExp(`^ *(?:[\\t${LIKE_SPACE}]|(?:- +)?[\\w"'$-]+: *[${LIKE_SPACE}])`);
 
 /**
- * A blank that nobody sees to be the wrong one, where YAML could make nothing of a text: in the line with that offset, or in the next,
- * which a parser often takes for a part of it. Undefined when there is none.
+ * Finds invisible bad whitespace that may explain a YAML error at `offset`. Also searches the next line, which the
+ * parser often reads as a continuation. Returns undefined if there is none.
  */
 export function wrongBlank(
   text: string,
@@ -26,8 +28,8 @@ const INDENTATION = new RegExp(`^[ \\t${LIKE_SPACE}]+`, "gm");
 const AFTER_KEY = new RegExp(`^( *(?:- +)?[\\w"'$-]+:)([ ${LIKE_SPACE}]+)`, "gm");
 
 /**
- * A text with a space for each wrong blank before and after a key, as long as before. Undefined where there is none, and where some lines
- * are indented by tabs and others by spaces: who stands below whom depends on the editor then.
+ * Replaces bad whitespace before and after keys with spaces, keeping the length. Returns undefined if there is none, or
+ * if indentation mixes tabs and spaces, because the nesting then depends on the editor.
  */
 export function withSpaces(text: string): string | undefined {
   const isMixed = /^\t/m.test(text) && /^ /m.test(text);
@@ -36,5 +38,5 @@ export function withSpaces(text: string): string | undefined {
   return isMixed || spaced === text ? undefined : spaced;
 }
 
-/** Said of a blank that is none of YAML's. */
+/** The error message for a Unicode space that YAML does not treat as whitespace. */
 export const NO_SPACE = "this blank is no space, as in text copied from a web page; write a space";

@@ -1,20 +1,20 @@
 import { parseDocument, type YAMLError } from "yaml";
 import { wrongBlank } from "./wrongBlank.js";
 
-/** Why YAML could make nothing of a text, where a person could: at which letter, and what to write instead. */
+/** A human-readable explanation of a YAML syntax error: its offset, a message and an optional suggestion. */
 export interface Cause {
   readonly offset: number;
   readonly message: string;
   readonly suggestion?: string | undefined;
 }
 
-/** Keys that hold prose. What else has two colons in a line may be two keys. */
+/** Keys that hold prose. Any other line with two colons may be two keys. */
 const PROSE = /^(title|description|name|source)$/i;
 const TWO_COLONS = /^( *(?:- +)?)([\w-]+): +([^"'{[|>#&*!\s][^\n]*?:\s[^\n]*)$/;
 const NO_BLANK = /^( *(?:- +)?)([\w-]+):([^\s:/][^\n]*)$/;
 const KEY_AND_TEXT = /^( *(?:- +)?)([\w-]+): +(\S[^\n]*)$/;
 
-/** The cause that a parser does not name, in the line of its error or in one beside it. */
+/** Finds the cause that the parser does not name, in the line of its error or an adjacent one. */
 export function causeOf(text: string, error: Pick<YAMLError, "code" | "message" | "pos">): Cause | undefined {
   const [offset] = error.pos;
   const blank = wrongBlank(text, offset);
@@ -47,7 +47,7 @@ function blankAfterColon(text: string, start: number): Cause | undefined {
   return { offset: start + indent.length + key.length, message, suggestion: `${key}: ${value}` };
 }
 
-/** `title: [DRAFT] my cluster`, `title: 'it's fine'`: prose with a sign in it that means something to YAML. */
+/** Detects prose that contains a YAML indicator: `title: [DRAFT] my cluster`, `title: 'it's fine'`. */
 function signInText(text: string, start: number): Cause | undefined {
   const line = lineAt(text, start);
   const [, indent = "", key = "", value = ""] = KEY_AND_TEXT.exec(line) ?? [];
@@ -58,7 +58,7 @@ function signInText(text: string, start: number): Cause | undefined {
   return { offset: start + indent.length + key.length + 2, message, suggestion };
 }
 
-/** Keys that stand in no column of a block. */
+/** Detects a key whose indentation matches no enclosing block. */
 function column(text: string, { code, message, pos }: Pick<YAMLError, "code" | "message" | "pos">): Cause | undefined {
   const isBelowValue = code === "BLOCK_AS_IMPLICIT_KEY" && text.slice(pos[0]).includes("\n");
   if (!isBelowValue && !/same column|without - indicator/.test(message)) return undefined;

@@ -1,11 +1,12 @@
 import { type Document, isScalar, Pair, Scalar, visit, type YAMLMap } from "yaml";
 
-/** Is there anything in a text that YAML reads otherwise than its writer? */
+/** A quick test for anything that YAML may parse differently from what its author meant. */
 const SUSPECT = /[“”„‟‘’‚«»]|\d,\d|\d\.000|[{,][^{},:\n]*:[^\s:/]/;
 
 /**
- * Puts right what YAML takes literally and nobody means so: the quotes of word processors, a comma in a number that ends it in braces
- * (`{flat: $5,000/h}`), a colon there without a blank (`{nodes:2}`), and `1.000`, which is one or a thousand and stays text.
+ * Fixes, in place, what YAML takes literally against the author's intent: curly quotes, a comma that splits a number
+ * inside braces (`{flat: $5,000/h}`), a colon without a space inside braces (`{nodes:2}`), and `1.000`, which is
+ * ambiguous and so stays text.
  */
 export function putRight(document: Document.Parsed, text: string): void {
   if (!SUSPECT.test(text)) return;
@@ -23,7 +24,10 @@ export function putRight(document: Document.Parsed, text: string): void {
   });
 }
 
-/** The pairs of a block in braces, those that a comma or a missing blank made of others put together again. */
+/**
+ * Returns the pairs of a flow mapping, rejoining numbers that a comma split and splitting keys that lack a space after
+ * the colon.
+ */
 function mended(map: YAMLMap, text: string): Pair[] {
   const pairs: Pair[] = [];
   for (const pair of map.items) {
@@ -47,7 +51,7 @@ const isNothing = (value: unknown): boolean =>
   value === null || (isScalar(value) && value.value === null && !value.source);
 const isAfterComma = (text: string, { range }: Scalar): boolean => text[range![0] - 1] === ",";
 
-/** `nodes:2` as a key and what it holds. */
+/** Splits the scalar `nodes:2` into a key and a value. */
 function parted(key: Scalar): Pair | undefined {
   const [, name, value] = /^([^\s:]+):([^\s/].*)$/s.exec(key.source ?? "") ?? [];
   if (name === undefined || value === undefined) return undefined;

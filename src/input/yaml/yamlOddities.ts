@@ -7,17 +7,20 @@ export interface Oddity {
   readonly offset: number;
   readonly message: string;
   readonly path: readonly PathPart[];
-  /** Nothing can be made of the document. */
+  /** Whether the error makes the whole document unusable. */
   readonly fatal: boolean;
 }
 
-/** Of plain data no part can have this name. */
+/** A key that a plain object cannot have. */
 const FORBIDDEN = "__proto__";
 
 /** Does not name the alias, which may be an unquoted password. */
 const NO_ANCHOR = "no anchor of this name stands before this alias; put text that begins with * in quotes";
 
-/** What YAML allows and a scenario does not: dangling or circular aliases, odd or repeated keys, numbers that are none. */
+/**
+ * Finds what YAML allows but a scenario does not: dangling or circular aliases, invalid or duplicate keys, and
+ * non-finite numbers.
+ */
 export function oddities(document: Document.Parsed): Oddity[] {
   const found: Oddity[] = [];
   const say = (node: unknown, ancestors: readonly unknown[], message: string, fatal = false): undefined | symbol => {

@@ -1,12 +1,15 @@
 import { type Document, isAlias, isMap, isNode, isPair, isScalar, isSeq, type Pair, type YAMLMap } from "yaml";
 import type { Finding, PathPart } from "../diagnostics/problem.js";
 
-/** Where a node begins in the text; 0 for anything that has no place of its own. */
+/** Returns the offset at which a YAML node starts, or 0 if it has no source range. */
 export function startOf(node: unknown): number {
   return isNode(node) ? (node.range?.[0] ?? 0) : 0;
 }
 
-/** Where a finding's field begins, aliases followed; for a field that is not there, the nearest block around it. */
+/**
+ * Returns the offset of a finding's field, following aliases. For a missing field, returns that of the nearest
+ * enclosing block.
+ */
 export function offsetOf(document: Document.Parsed, { path, at }: Finding): number {
   let node: unknown = document.contents;
   let offset = startOf(node);
@@ -22,13 +25,13 @@ export function offsetOf(document: Document.Parsed, { path, at }: Finding): numb
   return offset;
 }
 
-/** The text of a scalar as it was written; undefined where a path leads to none. */
+/** Returns the source text of the scalar at a path, or undefined if there is no scalar there. */
 export function sourceAt(document: Document.Parsed, path: readonly PathPart[]): string | undefined {
   const node = document.getIn(path, true);
   return isScalar(node) ? node.source : undefined;
 }
 
-/** Of pairs with the same key the last counts; what a block does not say itself may be in those it takes in (`<<: *base`). */
+/** Finds the last pair with this key. If the mapping has none, searches the mappings that it merges (`<<: *base`). */
 function pairOf(document: Document.Parsed, map: YAMLMap, key: string): Pair | undefined {
   const own = map.items.filter((pair) => isScalar(pair.key) && String(pair.key.value) === key).pop();
   if (own) return own;
@@ -43,7 +46,7 @@ function pairOf(document: Document.Parsed, map: YAMLMap, key: string): Pair | un
   return undefined;
 }
 
-/** The path of the last of a chain of nodes from the root, from the keys and positions on the way. */
+/** Returns the field path of the last node in a chain of nodes from the root. */
 export function pathOf(chain: readonly unknown[]): PathPart[] {
   const path: PathPart[] = [];
   for (const [i, node] of chain.entries()) {

@@ -4,26 +4,27 @@ const DEEPEST = 64;
 
 const TOO_DEEP = `nests deeper than ${DEEPEST} levels; a scenario has fewer than ten: is a bracket not closed?`;
 
-/** How much a text may hold. */
+/** Limits on the size of a YAML text. */
 export interface Limits {
   readonly length: number;
   readonly aliases: number;
   readonly tokens: number;
-  /** What is said of a longer text. */
+  /** The error message for a text longer than `length`. */
   readonly tooLong?: string;
 }
 
 export const OF_A_SCENARIO: Limits = { length: 2 ** 20, aliases: 100, tokens: 400_000 };
 
-/** Where in the text a limit is broken, and which. */
+/** The offset at which a limit is exceeded, and a message that says which. */
 export interface Excess {
   readonly offset: number;
   readonly message: string;
 }
 
 /**
- * Looks at YAML text before it is parsed. The parser recurses: 20 kB of `[` ends the process on Node 20, and no
- * `catch` helps. The lexer does not recurse, so it counts depth, aliases and tokens first.
+ * Checks YAML text against size limits before it is parsed. The parser recurses, so 20 kB of `[` kills the process on
+ * Node 20 in a way that no `catch` can prevent. The lexer does not recurse, so it counts depth, aliases and tokens
+ * first.
  */
 export function yamlExcess(text: string, most: Limits = OF_A_SCENARIO): Excess | undefined {
   if (text.length > most.length)
@@ -54,7 +55,7 @@ export function yamlExcess(text: string, most: Limits = OF_A_SCENARIO): Excess |
   return undefined;
 }
 
-/** Keeps the columns at which enclosing blocks begin: a bound on the depth of block nesting. */
+/** Tracks the columns at which the enclosing blocks start, which bounds the depth of block nesting. */
 function enter(columns: number[], column: number): void {
   while (columns.length > 0 && columns[columns.length - 1] > column) columns.pop();
   if (columns[columns.length - 1] !== column) columns.push(column);

@@ -9,34 +9,37 @@ import { oddities } from "./yamlOddities.js";
 import { offsetOf, sourceAt, startOf } from "./yamlPlace.js";
 import { type Limits, OF_A_SCENARIO, yamlExcess } from "./yamlScan.js";
 
-/** YAML (or JSON, its subset) that was read: plain data, and where each part of it stands. */
+/** A parsed YAML or JSON document: plain data, and the source location of each part. */
 export interface YamlText {
-  /** undefined when nothing can be made of the text; then there is at least one problem. */
+  /** Undefined if the text cannot be parsed, in which case there is at least one problem. */
   readonly data: unknown;
-  /** With data: what is wrong, yet not so that the rest could not be checked (duplicate keys, NaN). */
+  /** If `data` is present, these are non-fatal errors (duplicate keys, NaN) that leave the rest checkable. */
   readonly problems: readonly Problem[];
-  /** Gives a finding its line and column: the field's own, else those of the nearest block around it. */
+  /** Resolves a finding to the line and column of its field, or else of the nearest enclosing block. */
   locate(finding: Finding): Problem;
-  /** A word as it stands in the text, where its value is a number or the like. */
+  /** Returns the source text of a scalar, for a value that was parsed as a number or another non-string. */
   textAt(path: readonly PathPart[]): string | undefined;
 }
 
-/** Reads one YAML document; an empty one is an empty block. Never throws for what stands in the text. */
+/** Parses one YAML document. An empty document is an empty block. Never throws because of the text's content. */
 export function readYaml(written: string, file: string, most: Limits = OF_A_SCENARIO): YamlText {
   const data = asProgramsWrite(written);
   if (data === undefined) return parsed(written, file, most);
-  // A plan reads hundreds of these, and seldom asks for a place in one.
+  // The full parse is lazy: a plan reads hundreds of these and rarely needs a source location.
   let whole: YamlText | undefined;
   const places = () => (whole ??= parsed(written, file, most));
   return { data, problems: [], locate: (finding) => places().locate(finding), textAt: (path) => places().textAt(path) };
 }
 
-/** Within every limit, however it is nested. */
+/** A text this small is within every limit, however it is nested. */
 const SHORT = { characters: 4000, blocks: 60 } as const;
-/** Keys that mean more than they say, or that begin or end with a blank, and whatever is no plain letter. */
+/** Matches special keys, keys that start or end with a space, escapes and unusual characters. */
 const ODD = /"(<<|__proto__)":|" | "|[^ -~€£]|\\/;
 
-/** The block that a short text is the JSON of, just as `JSON.stringify` writes it: YAML reads the same of it. Else undefined. */
+/**
+ * Fast path: parses a short JSON object exactly as `JSON.stringify` writes it, which YAML would read identically.
+ * Returns undefined for any other text.
+ */
 function asProgramsWrite(text: string): unknown {
   if (!text.startsWith('{"') || text.length > SHORT.characters || ODD.test(text)) return undefined;
   if (text.split(/[[{]/).length > SHORT.blocks) return undefined;
@@ -47,7 +50,8 @@ function asProgramsWrite(text: string): unknown {
 }
 
 function parsed(written: string, file: string, most: Limits): YamlText {
-  // A line may end as on an old Mac, which the parser takes for part of a value. The new text is as long, so that places stay.
+  // The parser would treat classic Mac line endings as part of a value. The replacement keeps the length, and so the
+  // source locations.
   const text = withoutJsonComments(written.replace(/\r(?!\n)/g, "\n"));
   const read = textRead(text, file, most);
   if (read.data !== undefined) return read;
@@ -89,7 +93,7 @@ function textRead(text: string, file: string, most: Limits): YamlText {
   if (odd.some(({ fatal }) => fatal)) return refused(problems);
   const data = plainData(document);
   if (data instanceof Error) {
-    // The library tells aliases that expand beyond all measure from blocks that cannot be taken in by the kind of error alone.
+    // Only the error's class distinguishes excessive alias expansion from an invalid merge.
     const message =
       data instanceof ReferenceError ? "aliases of aliases expand too far; write the blocks out" : NO_BLOCK;
     return refused([...problems, at(firstAlias(document), message)]);
@@ -99,12 +103,12 @@ function textRead(text: string, file: string, most: Limits): YamlText {
   return { data, problems, locate, textAt: (path) => sourceAt(document, path) };
 }
 
-/** A text of which nothing can be made. */
+/** Creates the result for a text that cannot be parsed. */
 export function refused(problems: readonly Problem[]): YamlText {
   return { data: undefined, problems, locate: () => problems[0], textAt: () => undefined };
 }
 
-/** The parser counts lines as it goes; for text it never sees they are counted here. */
+/** Records line starts for text that never reaches the parser, which normally does this. */
 function countLines(text: string, end: number, lines: LineCounter): void {
   lines.addNewLine(0);
   for (let i = text.indexOf("\n"); i >= 0 && i < end; i = text.indexOf("\n", i + 1)) lines.addNewLine(i + 1);
@@ -139,7 +143,7 @@ const REWORDED: Readonly<Record<string, string>> = {
   BAD_DIRECTIVE: "unknown directive; a line cannot begin with %",
 };
 
-/** The parser's message, without the text that it quotes after a colon. */
+/** Returns the parser's message without the source text that it quotes after a colon. */
 function wordsFor({ code, message }: { readonly code: string; readonly message: string }): string {
   if (code in REWORDED) return REWORDED[code]!;
   if (/^Unexpected double-quoted-scalar token/.test(message)) return "a comma is missing before this";

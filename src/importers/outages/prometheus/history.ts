@@ -10,7 +10,10 @@ import { buildTimeline, findStep, type Timeline } from "./samples.js";
 
 const isFraction = (value: number): boolean => value > 0 && value < 1;
 
-/** Reads Prometheus responses as series. They become incidents in `mergeSeries`, once all files are read. @throws Unreadable */
+/**
+ * Parses Prometheus responses into series. `mergePrometheusSeries` turns them into incidents once all files are read.
+ * @throws UnreadableFileError
+ */
 export function readPrometheus(source: Source, documents: readonly Tree[]): History {
   const series = documents.flatMap((document) => readSeries(source, document));
   const ownSteps = series.map(findStep);
@@ -43,8 +46,9 @@ export function readPrometheus(source: Source, documents: readonly Tree[]): Hist
 }
 
 /**
- * Joins the series of all files by their labels, and gives the first history their incidents. Where files overlap, the first counts.
- * Other histories are returned as they are. @throws Unreadable where only some have series, or none has a sample.
+ * Joins the series of all files by their labels, and puts their incidents in the first history. Where files overlap,
+ * the first wins. Histories without series are returned unchanged.
+ * @throws UnreadableFileError if only some histories have series, or no series has a sample.
  */
 export function mergeSeries(histories: readonly History[]): readonly History[] {
   const [first, ...others] = histories;
@@ -98,7 +102,7 @@ type Labels = ReadonlyMap<string, string>;
 
 const PREFERRED = ["instance", "service", "job", "__name__"];
 
-/** Names distinct series by the values of as few labels as tell them apart: `db1:9100`, or `db1:9100 node`. */
+/** Names each series by the values of the fewest labels that distinguish them: `db1:9100`, or `db1:9100 node`. */
 function nameSeries(all: readonly Labels[]): string[] {
   const describe = (labels: Labels, keys: readonly string[]): string =>
     keys

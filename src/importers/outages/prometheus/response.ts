@@ -8,7 +8,7 @@ const RANGE_QUERY = "query /api/v1/query_range with start, end and step";
 const MAX_RATIO = 1.01;
 /** Timestamps are rounded to a binary fraction of a second, so that their sums and differences are exact. */
 const TICKS_PER_SECOND = 1024;
-/** A later time than this (the year 5138) is in milliseconds. */
+/** A timestamp beyond this (the year 5138) must be in milliseconds. */
 const MAX_TIME = 1e11;
 /** Metrics whose values may lie between 0 and 1 without being an availability. */
 const OTHER_METRIC = /^ALERTS|_(seconds|bytes|total|count|sum|bucket|info)$/;
@@ -29,7 +29,10 @@ export const isPrometheus = (document: Tree): boolean =>
 /** Whether the server attached a warning, as Thanos and Mimir do to a partial result. */
 export const hasWarnings = (document: Tree): boolean => document.get("warnings").items.length > 0;
 
-/** Reads the series of a range query, or of an instant query for a range vector such as `up[1d]`. @throws Unreadable */
+/**
+ * Parses the series of a range query, or of an instant query for a range vector such as `up[1d]`.
+ * @throws UnreadableFileError
+ */
 export function readSeries(source: Source, document: Tree): Series[] {
   if (document.get("status").text === "error") throw new Unreadable(source, describeError(document));
   const data = findData(document);
@@ -41,7 +44,7 @@ export function readSeries(source: Source, document: Tree): Series[] {
 }
 
 function describeError(response: Tree): string {
-  // The message may name a remote store by an address that holds credentials.
+  // The message may name a remote store by a URL that contains credentials.
   const message = (response.get("error").text ?? "").replace(/\S+:\/\/\S+/g, "URL").slice(0, 200);
   const fix = message.includes("maximum resolution")
     ? "use a longer step, or query the period in parts and give all the files"
@@ -67,7 +70,7 @@ function readSample({ items, at }: Tree): [time: number, value: number] {
   if (items.length !== 2 || !(time >= 0 && time < MAX_TIME))
     throw new Unreadable(at, 'has a sample that is not a Unix time in seconds and a value, like [1704067200, "1"]');
   const rounded = Math.round(time * TICKS_PER_SECOND) / TICKS_PER_SECOND;
-  // A ratio is NaN or infinite where there were no requests.
+  // A ratio is NaN or infinite when there were no requests.
   const { text = "NaN" } = items[1]!;
   if (/^(nan|[+-]?inf(inity)?)$/i.test(text)) return [rounded, Number.NaN];
   const value = Number(text.trim() || Number.NaN);

@@ -2,30 +2,33 @@ import { HOUR } from "../../../input/units/time.js";
 import type { Incident, Series, Span } from "../history.js";
 import { appendSpan } from "../spans.js";
 
-/** What the samples of one series say: when its state is known, and when it was down. Both lists are in order of time. */
+/** When the state of one series is known, and when it was down. Both lists are in time order. */
 export interface Timeline {
   readonly labels: ReadonlyMap<string, string>;
   readonly known: readonly Span[];
   readonly down: readonly Pick<Incident, "from" | "to" | "hasClock">[];
 }
 
-/** A sample that comes within this many steps of the one before it leaves no gap: scrapes are not perfectly regular. */
+/** A sample within this many steps of the previous one leaves no gap, because scrapes are not perfectly regular. */
 const MAX_LATENESS = 1.5;
 
-/** Finds the time between samples: that of a range query's grid, or else the median scrape interval. Undefined for a single sample. */
+/**
+ * Finds the time between samples: the step of a range query, or else the median scrape interval. Returns undefined for
+ * a single sample.
+ */
 export function findStep({ times }: Series): number | undefined {
   const intervals = times.slice(1).map((time, i) => time - times[i]!);
   const [shortest] = intervals.sort((a, b) => a - b);
   if (shortest === undefined) return undefined;
   const isGrid = intervals.every((one) => Math.abs(one - Math.round(one / shortest) * shortest) < shortest / 100);
-  // An interval that occurs once among many is a restart of the server, even where it divides the others.
+  // An interval that occurs only once among many comes from a server restart, even if it divides the others.
   const isRare = intervals.length > 20 && intervals[1]! > MAX_LATENESS * shortest;
   return isGrid && !isRare ? shortest : intervals[(intervals.length - 1) >> 1]!;
 }
 
 /**
- * Turns samples into spans of time. A state of 0 or 1 holds for one step from its timestamp. A ratio describes the step that ends at
- * its timestamp, and that step is down for the share that the ratio lacks. Steps without a number are unknown.
+ * Converts samples to time spans. A state of 0 or 1 holds for one step from its timestamp. A ratio describes the step
+ * that ends at its timestamp, which counts as down for the fraction 1 − ratio. Steps without a number are unknown.
  */
 export function buildTimeline({ labels, times, values }: Series, step: number, isRatio: boolean): Timeline {
   const known: Span[] = [];
@@ -39,7 +42,8 @@ export function buildTimeline({ labels, times, values }: Series, step: number, i
       : { from: time, to: isFollowed(i) ? times[i + 1]! : time + step };
     appendSpan(known, { from, to });
     const lost = (1 - value) * (to - from);
-    // The lost time lies at the end of its step where it leads into an outage of the next step, else at the start.
+    // The downtime is placed at the end of its step if it leads into an outage in the next step, and otherwise at the
+    // start.
     const next = isFollowed(i) ? values[i + 1]! : 1;
     const leadsOn = next === 0 || (next < 1 && down.at(-1)?.to !== from && !(values[i - 1]! < 1));
     const span = value === 0 ? { from, to } : leadsOn ? { from: to - lost, to } : { from, to: from + lost };
