@@ -3,7 +3,7 @@ import type { Architecture, Complaint } from "./architecture.js";
 import { atLeastNodes } from "./demands.js";
 import { needAsked, sharedByAll } from "./hostedSlots.js";
 
-/** Every node serves the same service; k of n must. */
+/** Every node serves the same service, and k of n must be up. */
 export const activeActive: Architecture = {
   name: "active-active",
   otherNames: ["multi-master", "multi-primary", "master-master", "load-balanced"],
@@ -23,7 +23,7 @@ export const activeActive: Architecture = {
   }),
 };
 
-/** k: what is asked, else all nodes but one. */
+/** Returns k: the specified need, or else all nodes but one. */
 const nodesNeeded = (spec: ClusterSpec): number => needAsked(spec) ?? spec.nodes - 1;
 
 function enoughNodes(spec: ClusterSpec): Complaint[] {

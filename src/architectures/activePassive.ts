@@ -3,7 +3,7 @@ import type { Architecture } from "./architecture.js";
 import { atLeastNodes, needWithin, oneNodeCarriesLoad } from "./demands.js";
 import { hostedSlots } from "./hostedSlots.js";
 
-/** One node serves, the others stand by. */
+/** One node serves and the others are standbys. */
 export const activePassive: Architecture = {
   name: "active-passive",
   otherNames: [

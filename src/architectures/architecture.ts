@@ -2,40 +2,45 @@ import type { ClusterSpec } from "../cluster/spec.js";
 import type { Traits } from "../cluster/traits.js";
 import type { Model } from "../kernel/model.js";
 
-/** A design one can buy: what it is, what it needs of a scenario, and the model that plays it. Its traits are what others ask about it. */
+/**
+ * A cluster architecture: its description, its requirements on a scenario, and the model that simulates it. Other code
+ * queries it through its traits.
+ */
 export interface Architecture extends Traits {
   readonly name: string;
-  /** What else people call it; in whatever letters, as its name. */
+  /** Aliases of the name, which are matched as loosely as the name itself. */
   readonly otherNames?: readonly string[];
-  /** Names that tell its number of spares besides, which they hold: n+2. */
+  /** A pattern for names that also give the number of spares, which it captures, such as "n+2". */
   readonly namesWithSpares?: RegExp;
   /** One line for help and tables. */
   readonly summary: string;
-  /** Nodes when nobody says. */
+  /** The default number of nodes. */
   readonly defaultNodes: number;
-  /** What of the specification does not fit this design; empty when all does. */
+  /** Returns the ways in which a specification does not fit this architecture, or an empty list. */
   complaints(spec: ClusterSpec): Complaint[];
-  /** Builds the design. Only called when there are no complaints. */
+  /** Builds the design. It is called only if there are no validation errors. */
   design(spec: ClusterSpec): Design;
 }
 
+/** A way in which a specification does not fit an architecture. */
 export interface Complaint {
-  /** Place in the scenario: "nodes", "service.need"… */
+  /** The path in the scenario, such as "nodes" or "service.need". */
   readonly path: string;
-  /** The service of a stack in which that is. */
+  /** The service of a stack that the path refers to. */
   readonly service?: string;
   readonly message: string;
-  /** What to write instead. */
+  /** The suggested replacement. */
   readonly suggestion?: string;
 }
 
+/** An architecture applied to a specification: its model, its description and what it buys. */
 export interface Design {
   readonly model: Model;
-  /** In words: "5 active + 1 spare". */
+  /** A short description, such as "5 active + 1 spare". */
   readonly understood: string;
   /**
-   * Where the newest copy of lost data is: on storage that all nodes share, with the other members, of which a majority
-   * has every write, in a copy elsewhere that lags behind, in the last backup, in the last checkpoint of a job, or nowhere.
+   * Where the newest copy of lost data is: on shared storage, on the other members (a majority of which has every
+   * write), in a lagging remote replica, in the latest backup, in a job's latest checkpoint, or nowhere.
    */
   readonly recoveryPoint: "shared" | "replicas" | "copy" | "backup" | "checkpoint" | "none";
   readonly buys: Purchases;
@@ -43,17 +48,20 @@ export interface Design {
 
 /** What a design buys besides its nodes. */
 interface Purchases {
-  /** Nodes that need cluster software. */
+  /** The number of nodes that need cluster software. */
   readonly clusteredNodes: number;
-  /** Nodes at work when nothing has failed, where others stand by; all unless told. */
+  /** The number of nodes that serve when nothing has failed, if others stand by. Defaults to all. */
   readonly servingNodes?: number;
-  /** Nodes switched on, where others are launched once they are needed; all unless told. */
+  /** The number of nodes that are powered on, if others are launched on demand. Defaults to all. */
   readonly runningNodes?: number;
   readonly loadBalancers: number;
-  /** Running copies of the data, those of all services together: one each on storage that all nodes reach, or as many as hold it. */
+  /**
+   * The number of live copies of the data, over all services: one per service on shared storage, or one per node that
+   * holds it.
+   */
   readonly dataCopies: number;
-  /** True when a copy of the data is kept on backup storage. */
+  /** True if a copy of the data is kept on backup storage. */
   readonly backup: boolean;
-  /** Hours a year in which people look after it: updates, tests of failover or of the restore. Assumed. */
+  /** The assumed staff hours per year for updates and for failover or restore tests. */
   readonly staffHours: number;
 }

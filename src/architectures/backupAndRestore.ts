@@ -3,7 +3,10 @@ import type { Architecture } from "./architecture.js";
 import { needWithin, nobodyToAgreeWith, oneNode, oneNodeCarriesLoad } from "./demands.js";
 import { hostedSlots } from "./hostedSlots.js";
 
-/** One server, rebuilt elsewhere from its last backup: a person declares, a machine is provisioned, data is restored. */
+/**
+ * One server, rebuilt elsewhere from its latest backup: an operator declares the loss, a machine is provisioned, and
+ * the data is restored.
+ */
 export const backupAndRestore: Architecture = {
   name: "backup-and-restore",
   summary: "one server, rebuilt elsewhere from its last backup",

@@ -9,19 +9,25 @@ import { allowForFailedRestore } from "../cluster/repair/failedRestores.js";
 import type { ClusterSpec } from "../cluster/spec.js";
 import type { Model } from "../kernel/model.js";
 
-/** A model of `slots` services, each on a node of its own, the other nodes idle: down when fewer than all are served. */
+/**
+ * Builds a model of `slots` services, each on its own node, with the other nodes idle. By default it is down unless all
+ * are served.
+ */
 export function hostedSlots(spec: ClusterSpec, slots: number, rebuild?: Plant["rebuild"]): Model {
   return clusterModel({ ...common(spec), slots, need: spec.need ?? slots, hosting: "each", rebuild });
 }
 
-/** A model of one service that all nodes share: down when fewer than `need` serve. */
+/** Builds a model of one service that all nodes share. It is down when fewer than `need` serve. */
 export const sharedByAll = (spec: ClusterSpec, need: number): Model =>
   clusterModel({ ...common(spec), slots: spec.nodes, need, hosting: "shared", load: spec.load });
 
-/** How many must serve such a service: what the scenario says, else what the minimum of the demand takes; undefined without either. */
+/**
+ * Returns how many nodes must serve a shared service: the scenario's `need`, or else what its minimum demand requires.
+ * Undefined if it has neither.
+ */
 export const needAsked = ({ need, load }: ClusterSpec): number | undefined => need ?? (load && nodesFor(load));
 
-/** What a plant takes from the specification as it is. */
+/** Returns the fields of a `ClusterConfig` that all architectures derive from the specification in the same way. */
 export function common(spec: ClusterSpec): Omit<Plant, "slots" | "need" | "hosting"> {
   const { storage, corruption, backup } = spec;
   return {

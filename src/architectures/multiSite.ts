@@ -6,7 +6,10 @@ import { needAsked, sharedByAll } from "./hostedSlots.js";
 
 const NAME = "multi-site";
 
-/** Every site serves at once; when one is lost, the others carry the demand, and what it had not yet sent them is gone. */
+/**
+ * All sites serve at once. When one is lost, the others carry the demand, and any writes that it had not yet replicated
+ * are gone.
+ */
 export const multiSite: Architecture = {
   name: NAME,
   summary: "two sites or more that all serve; the others carry the demand when one is lost",
@@ -33,11 +36,11 @@ export const multiSite: Architecture = {
 
 const sitesOf = ({ sites = [] }: ClusterSpec) => sitesWithNodes(sites);
 
-/** Nodes that are left when the largest site is lost. */
+/** Returns the number of nodes that remain when the largest site is lost. */
 const left = (spec: ClusterSpec): number =>
   spec.nodes - Math.max(0, ...sitesOf(spec).map(({ first, end }) => end - first));
 
-/** k: what is asked, else what is left when the largest site is lost. */
+/** Returns k: the specified need, or else the nodes that remain when the largest site is lost. */
 const needed = (spec: ClusterSpec): number => needAsked(spec) ?? Math.max(1, left(spec));
 
 function unfit(spec: ClusterSpec): Complaint[] {

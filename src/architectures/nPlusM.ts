@@ -6,7 +6,7 @@ import { hostedSlots } from "./hostedSlots.js";
 
 const sparesOf = (spec: ClusterSpec): number => spec.spares ?? 2;
 
-/** N nodes each run a service, M spares can replace any of them. */
+/** N nodes each run one service, and M spares can replace any of them. */
 export const nPlusM: Architecture = {
   name: "n+m",
   namesWithSpares: /^n\+([2-9]|[1-9]\d{1,4})$/,

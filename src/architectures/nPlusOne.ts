@@ -2,7 +2,7 @@ import type { Architecture } from "./architecture.js";
 import { atLeastNodes, needWithin, oneNodeCarriesLoad } from "./demands.js";
 import { nPlusM } from "./nPlusM.js";
 
-/** N nodes each run a service, one spare can replace any of them. */
+/** N nodes each run one service, and one spare can replace any of them. */
 export const nPlusOne: Architecture = {
   name: "n+1",
   summary: "N active nodes, a service each, and one spare for any of them",

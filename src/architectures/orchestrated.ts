@@ -8,7 +8,7 @@ import { common } from "./hostedSlots.js";
 
 const NAME = "orchestrated";
 
-/** Pods on nodes that have room for several; those of a lost node start where room is left, else they wait. */
+/** Pods on nodes with room for several. A failed node's pods restart wherever there is room, or wait. */
 export const orchestrated: Architecture = {
   name: NAME,
   summary: "pods or virtual machines on nodes with room for several, started again where room is left",
@@ -49,7 +49,10 @@ export const orchestrated: Architecture = {
   },
 };
 
-/** What the scenario says; else every service, or the replicas that the demand takes, or those that the loss of one node leaves. */
+/**
+ * Returns how many pods must serve. Unless specified, that is every service, or the replicas that the demand requires,
+ * or those left after losing one node.
+ */
 function needed(spec: ClusterSpec): number {
   const { are, perNode, need = spec.need } = podsOf(spec);
   const { load, nodes } = spec;

@@ -38,7 +38,7 @@ export const quorum: Architecture = {
   }),
 };
 
-/** The members, and how many votes are a majority. */
+/** Describes the members, and how many votes make a majority. */
 function understood({ nodes, quorum: rules, sites }: ClusterSpec): string {
   const majority = (votes: number) => `${Math.floor(votes / 2) + 1} of them a majority`;
   if (rules?.autopilot?.redundancyZones) {

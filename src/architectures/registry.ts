@@ -14,7 +14,7 @@ import { single } from "./single.js";
 import { hotStandby, pilotLight, warmStandby } from "./siteRecovery.js";
 import { training } from "./training.js";
 
-/** Every architecture there is, simplest first. Help, comparison, planner and the shared laws read this list. */
+/** All architectures, simplest first. Help, comparisons, the planner and the shared property tests read this list. */
 export const ARCHITECTURES: readonly Architecture[] = [
   single,
   backupAndRestore,
@@ -31,15 +31,15 @@ export const ARCHITECTURES: readonly Architecture[] = [
   training,
 ];
 
-/** What a question is about until it names a design: a single node. */
+/** The architecture of a scenario that names none: a single node. */
 export const UNNAMED: Architecture = single;
 
-/** The architecture of that name; undefined when there is none. */
+/** Returns the architecture with this name, or undefined if there is none. */
 export function architectureNamed(name: string): Architecture | undefined {
   return ARCHITECTURES.find((architecture) => architecture.name === name);
 }
 
-/** What the architecture of that name makes of a cluster; it and its model can be sent to other threads. */
+/** Applies the named architecture to a specification. The design and its model can be sent to other threads. */
 export const designNamed = withRecipe("design", (name: string, spec: ClusterSpec): Design => {
   const design = architectureNamed(name)!.design(spec);
   modelOf(design);
@@ -48,15 +48,15 @@ export const designNamed = withRecipe("design", (name: string, spec: ClusterSpec
 
 const modelOf = withRecipe("model", ({ model }: Design) => model);
 
-/** The names of the architectures that are so. */
+/** Returns the names of the architectures that satisfy a predicate. */
 export const designsThat = (are: (architecture: Architecture) => unknown): readonly string[] =>
   ARCHITECTURES.filter(are).map(({ name }) => name);
 
-/** What sections of a scenario of that design may know. */
+/** Returns what scenario sections may know about the named architecture and the others. */
 export const designsFor = (name: string | undefined): Designs => ({
   design: architectureNamed(name ?? "") ?? UNNAMED,
   designsThat,
 });
 
-/** Other names of architectures, by their own. */
+/** The aliases of each architecture, keyed by its name. */
 export const OTHER_NAMES = Object.fromEntries(ARCHITECTURES.map(({ name, otherNames = [] }) => [name, otherNames]));

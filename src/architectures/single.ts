@@ -2,7 +2,7 @@ import type { Architecture } from "./architecture.js";
 import { needWithin, nobodyToAgreeWith, oneNode, oneNodeCarriesLoad } from "./demands.js";
 import { hostedSlots } from "./hostedSlots.js";
 
-/** One server and nothing else: it is repaired where it stands. */
+/** One server without a standby, which is repaired in place. */
 export const single: Architecture = {
   name: "single",
   otherNames: ["standalone", "single node", "single server"],

@@ -9,13 +9,13 @@ import { common, needAsked } from "./hostedSlots.js";
 interface Kind {
   readonly name: string;
   readonly summary: string;
-  /** What stands there while the first site serves. */
+  /** What runs at the second site while the first serves. */
   readonly secondSite: NonNullable<Traits["secondSite"]>;
-  /** Hours a year in which people look after the second site and test the recovery. Assumed. */
+  /** The assumed staff hours per year to maintain the second site and test the recovery. */
   readonly staffHours: number;
 }
 
-/** Servers that run at a second site before it is needed, of one that is there in small. Assumed. */
+/** The assumed number of servers that run at a scaled-down second site before it is needed. */
 const SMALL = 1;
 
 const WAITS = { off: "off", small: "running small", full: "running in full" };
@@ -56,13 +56,13 @@ function betweenSites({ name, summary, secondSite, staffHours }: Kind): Architec
   };
 }
 
-/** Nodes of the site that serves and of the one that takes over. */
+/** Returns the node counts of the primary site and of the recovery site. */
 function sizes({ sites = [] }: ClusterSpec): [number, number] {
   const [main, other] = sitesWithNodes(sites).map(({ first, end }) => end - first);
   return [main ?? 0, other ?? 0];
 }
 
-/** k of the site in charge: what is asked, else one fewer than the smaller site has. */
+/** Returns k for the active site: the specified need, or else one fewer than the smaller site has. */
 const needed = (spec: ClusterSpec): number => needAsked(spec) ?? Math.max(1, Math.min(...sizes(spec)) - 1);
 
 function unfit(spec: ClusterSpec, name: string): Complaint[] {
@@ -88,7 +88,7 @@ export const pilotLight = betweenSites({
   staffHours: 60,
 });
 
-/** At the second site a smaller copy runs, which grows when it takes over. */
+/** The second site runs a smaller copy, which scales up when it takes over. */
 export const warmStandby = betweenSites({
   name: "warm-standby",
   summary: "a second site that runs small and is scaled up to take over",
@@ -96,7 +96,7 @@ export const warmStandby = betweenSites({
   staffHours: 80,
 });
 
-/** The second site runs as the first one does, and waits. */
+/** The second site runs at full size and waits. */
 export const hotStandby = betweenSites({
   name: "hot-standby",
   summary: "a second site that runs in full and takes over when told",

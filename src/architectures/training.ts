@@ -6,7 +6,7 @@ import { common } from "./hostedSlots.js";
 
 const workers = ({ nodes, spares = 0 }: ClusterSpec): number => nodes - spares;
 
-/** One job on all nodes at once, as in the training of a large model: it stands still when one of them is lost. */
+/** One job on all nodes at once, as in training a large model. It halts when any node is lost. */
 export const training: Architecture = {
   name: "training",
   summary: "one job on all nodes: the loss of any stops it, and it goes on from its last checkpoint",

@@ -6,48 +6,52 @@ import type { NodePart } from "./node/nodeParts.js";
 import type { Shock } from "./node/shocks.js";
 import type { Plant } from "./plant.js";
 
-/** A plant unfolded: every node, part, fault and origin numbered, so that handlers only look things up. */
+/** A compiled `ClusterConfig`: every node, component, fault and origin has an index, so handlers only do lookups. */
 export interface Cluster {
   readonly plant: Plant;
   readonly nodes: number;
-  /** Of each node its class: nodes of different classes are never interchangeable. */
+  /** The class of each node. Nodes of different classes are never interchangeable. */
   readonly nodeClass: readonly number[];
   readonly parts: readonly NodePart[];
-  /** Parts of node n are firstPart[n] … firstPart[n + 1] − 1. */
+  /** The components of node n are `firstComponent[n]` … `firstComponent[n + 1]` − 1. */
   readonly firstPart: Int32Array;
-  /** Failure modes of all node classes, then what parts of the model bring about, then the classes of their incidents. */
+  /** The failure modes of all node classes, then the faults that mechanisms add, then the incident classes of both. */
   readonly faults: readonly Fault[];
-  /** Of a fault with classes of incidents: the first of them among the faults and their shares. */
+  /** For each fault that has incident classes: the index of the first one in `faults`, and their probabilities. */
   readonly incidents: readonly (Incidents | undefined)[];
-  /** What takes several nodes at the same moment. */
+  /** Common-cause events that take down several nodes at the same moment. */
   readonly shocks: readonly Shock[];
-  /** Names to which downtime is charged, the class of disruption of each (by number), and which of them each fault is. */
+  /**
+   * The names that downtime is attributed to. `originClass` holds the disruption class index of each origin, and
+   * `faultOrigin` the origin of each fault.
+   */
   readonly origins: readonly string[];
   readonly classOf: Int32Array;
   readonly originOf: Int32Array;
   /** True when there are more nodes than slots, or nodes have room for several, so that a slot may move. */
   readonly hasSpares: boolean;
-  /** True where what a lost node had could move, and may have to stay with it all the same: the cluster acts as one. */
+  /** True if a failed node's slots could move but may have to stay on it for a time. Only with centralized failover. */
   readonly mayHold: boolean;
-  /** True where a server may be back before another one has taken over, and that matters. */
+  /** True if a failed server may return before another one has taken over, and that affects the outcome. */
   readonly followsServers: boolean;
-  /** True when some mode has more than one part. */
+  /** True if some failure mode has more than one component. */
   readonly redundantParts: boolean;
-  /** How the load goes over day and year; null where it is always the same. */
+  /** How the load varies over the day and the year; null if it is constant. */
   readonly periods: LoadPeriods | null;
-  /** Slots that must be served, by period (`work.period`); where the load is always the same there is one. */
+  /** The number of slots that must be served in each load period (`work.period`). Constant load has one entry. */
   readonly needed: Int32Array;
-  /** How fast the failure clocks of a node age in each role: 1 at work, the standby factor when idle, 0 when broken. */
+  /** How fast a node's failure clocks age in each role: 1 when working, the standby factor when idle, 0 when failed. */
   readonly speedIn: Float64Array;
   /**
-   * True where idle survivors do not fail and no life remembers its age, in a job on many nodes: clocks then run on while it stands still, and
-   * what ends meanwhile begins anew. That is the same in law, and costs nothing for each of thousands of nodes.
+   * True for a multi-node job in which idle survivors do not fail and all lifetimes are memoryless. Failure clocks then
+   * keep running while the job is halted, and any that expire are restarted. This gives the same distribution as
+   * pausing them, without touching each of thousands of nodes.
    */
   readonly forgetsIdleTime: boolean;
-  /** What is needed where nodes may not all reach one another; null where the cluster acts as one. */
+  /** Membership data for clusters that can be partitioned; null with centralized failover. */
   readonly membership: Membership | null;
-  /** The first fault that a part of the model brings about; −1 = it brings none. */
+  /** Returns the first fault that the named mechanism adds, or −1 if it adds none. */
   faultOf(part: string): FaultId;
-  /** The origin of that name that a part has beside its faults; −1 = there is none. */
+  /** Returns the origin with this name that a mechanism declares in addition to its faults, or −1 if there is none. */
   originNamed(name: string): OriginId;
 }

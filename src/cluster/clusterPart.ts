@@ -8,8 +8,9 @@ import type { Gates, Signals } from "./signals.js";
 import type { Work } from "./work/work.js";
 
 /**
- * What a part of a cluster is bound to: the cluster in numbers, what its nodes do and hold, and its own state by name. A part that keeps it
- * beside fields of its own names these first, `{ detect, ...bench }`: see `ofOneShape`.
+ * What a cluster mechanism is bound to: the compiled cluster, the state of its nodes and slots, and the mechanism's own
+ * state by name. A mechanism that extends it must list its own fields first, `{ detect, ...context }`: see
+ * `copyWithStableHiddenClass`.
  */
 export interface ClusterBench extends Bench<Signals, Gates> {
   readonly cluster: Cluster;
@@ -19,19 +20,19 @@ export interface ClusterBench extends Bench<Signals, Gates> {
 
 type BuiltPart = Part<ClusterBench, Signals, Gates>;
 
-/** What downtime is charged to, and what such a disruption takes away. */
+/** A cause that downtime is attributed to, with its class of disruption. */
 export interface Origin {
   readonly name: string;
   readonly disruption: DisruptionClass;
 }
 
-/** A part of a cluster: something one could leave out. */
+/** An optional piece of the cluster model, such as detection, repair or fencing. */
 export interface ClusterPart {
   readonly name: string;
-  /** Faults it brings about on nodes. */
+  /** Returns the node faults that this mechanism adds. */
   faults?(plant: Plant): readonly FaultPlan[];
-  /** What downtime may be charged to because of it, besides these faults. */
+  /** Returns the downtime origins that this mechanism adds in addition to its faults. */
   origins?(plant: Plant): readonly Origin[];
-  /** What it owns and does in this cluster; undefined where the cluster does without it. */
+  /** Returns the mechanism's state and behavior for this cluster, or undefined if the cluster does not need it. */
   build(cluster: Cluster): Omit<BuiltPart, "name"> | undefined;
 }

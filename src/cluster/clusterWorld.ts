@@ -9,10 +9,10 @@ import type { Work } from "./work/work.js";
 export interface ClusterWorld extends World {
   readonly nodes: Nodes;
   readonly work: Work;
-  /** Who reaches whom; null where that does not matter. */
+  /** Which nodes can reach each other; null if the cluster cannot be partitioned. */
   readonly membership: MembershipWorld | null;
-  /** The parts bound to these cells. */
+  /** The mechanisms bound to these cells. */
   readonly live: Live<Signals, Gates>;
-  /** The state that a part owns, by name, for who tells its story. */
+  /** Returns a field of a mechanism's state by name. Used to write traces. */
   view(group: string, field: string): Int32Array;
 }

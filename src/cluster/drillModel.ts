@@ -3,16 +3,20 @@ import { type Experiment, SUSPICION } from "./faultInjection/strike.js";
 import { type ClusterModel, clusterModel } from "./model.js";
 import type { Plant } from "./plant.js";
 
+/** A cluster model extended for fault injection. */
 export interface DrillModel extends ClusterModel {
   readonly experiment: Experiment;
-  /** Activities that strike, and that lift a strike again; their subjects are the strikes. Nothing starts them but a schedule. */
+  /**
+   * The activities that inject a fault and clear it again. Their subject is the index of the injected fault. Only a
+   * schedule starts them.
+   */
   readonly STRIKE: number;
   readonly LIFT: number;
 }
 
 /**
- * The model of a plant under experiment: the same nodes and handlers, strikes, heartbeats one by one, and what requests find. It is made
- * at the busiest hour.
+ * Builds the model for a fault-injection experiment: the usual nodes and handlers, plus injected faults, individual
+ * heartbeats and the state that requests encounter. The load is fixed at its peak.
  */
 export function drillModel(plant: Plant, asked: Experiment): DrillModel {
   const { heartbeats } = asked;

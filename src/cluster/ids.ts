@@ -1,12 +1,12 @@
 import type { Id } from "../kernel/assembly/ids.js";
 
-/** A node, by number from 0. */
+/** The index of a node, from 0. */
 export type NodeId = Id<"node">;
-/** A part of a node, the smallest thing that fails. */
+/** The index of a node's component, the smallest unit that can fail. */
 export type PartId = Id<"part">;
-/** A work slot. */
+/** The index of a work slot. */
 export type SlotId = Id<"slot">;
-/** A way to fail: an index into `Cluster.faults`. */
+/** A way for a node to fail: an index into `CompiledCluster.faults`. */
 export type FaultId = Id<"fault">;
-/** What downtime is charged to: an index into `Cluster.origins`; −1 = nothing. */
+/** A cause of downtime: an index into `CompiledCluster.origins`, or −1 for none. */
 export type OriginId = Id<"origin">;

@@ -16,17 +16,17 @@ import { demandTurns } from "./work/demandTurns.js";
 import { renumberingOf } from "./work/renumbering.js";
 import { workOf } from "./work/work.js";
 
-/** What observers of paths need to know of a cluster beside its levels. */
+/** A model that also exposes its compiled cluster, which path observers need in addition to the rewards. */
 export interface ClusterModel extends Model<ClusterWorld> {
   readonly cluster: Cluster;
 }
 
-/** Is a model one of slots on nodes, with a plant behind it? An architecture may bring a model of its own. */
+/** Returns whether a model was built from a `ClusterConfig`. An architecture may supply a different kind of model. */
 export const isClusterModel = (model: Model): model is ClusterModel => "cluster" in model;
 
 /**
- * The model of a plant: slots on nodes that fail, are detected, taken over and repaired. It is put together from those of
- * `parts` that the plant has.
+ * Builds the model of a cluster: slots on nodes that fail, are detected, failed over and repaired. It is assembled from
+ * those `mechanisms` that apply to the configuration.
  */
 export function clusterModel(plant: Plant, parts: readonly ClusterPart[] = PARTS): ClusterModel {
   const cluster = unfold(ofOneShape(plant), parts);
@@ -75,6 +75,6 @@ function stateOf(cluster: Cluster, layout: Layout, cells: Int32Array): Omit<Clus
   return { nodes: nodesOf(view), work: workOf(view, period), membership, view };
 }
 
-/** Where a slot may move, it matters who has it if nodes differ. */
+/** Returns whether it matters which node holds a slot, which is so if slots can move and nodes differ. */
 const mattersWhoServes = ({ hasSpares, nodeClass }: Cluster): boolean =>
   hasSpares && nodeClass.some((kind) => kind !== nodeClass[0]);

@@ -5,7 +5,7 @@ import type { NodeWork } from "./maintenance/maintenanceSpec.js";
 import type { MembershipPlan } from "./membership/membershipPlan.js";
 import type { ClusterSpec } from "./spec.js";
 
-/** What every architecture takes from a specification as it is. */
+/** The fields that every architecture copies unchanged from the `ClusterSpec`. */
 const AS_SAID = [
   ...([
     "crews",
@@ -20,46 +20,52 @@ const AS_SAID = [
   ...(["autoscaling", "cascade", "pattern", "workingHours", "spareParts", "evictions"] as const),
 ] as const;
 
-/** What handlers go by as the specification has it: that, and what some architectures take. */
+/**
+ * The `ClusterSpec` fields that handlers read as they are: the common ones, and those that only some architectures
+ * copy.
+ */
 type AsSaid = (typeof AS_SAID)[number] | "classes" | "load" | "takeover" | "recovery" | "stragglers" | "byPlatform";
 
+/** Returns the fields of a specification that every architecture copies unchanged into its `ClusterConfig`. */
 export const asSaid = (spec: ClusterSpec): Pick<ClusterSpec, (typeof AS_SAID)[number]> =>
   Object.fromEntries(AS_SAID.map((name) => [name, spec[name]])) as ReturnType<typeof asSaid>;
 
 /**
- * A cluster as its handlers see it: who is there, who serves at the start, and under which laws. An architecture
- * builds one from what the person said.
+ * A cluster as its handlers see it: which nodes exist, which serve initially, and which distributions apply. An
+ * architecture builds it from the user's `ClusterSpec`.
  */
 export interface Plant extends Pick<ClusterSpec, AsSaid> {
-  /** Work slots; the first `slots` nodes hold one each at the start, the others are idle spares. */
+  /** The number of work slots. Initially the first `slots` nodes hold one each and the rest are idle spares. */
   readonly slots: number;
-  /** Slots that each node has room for, wherever they were at the start; absent = one, which is its own. */
+  /**
+   * How many slots each node has room for, regardless of initial placement. If absent, a node holds only its own slot.
+   */
   readonly room?: number | undefined;
-  /** Planned work moves slots off such a node only while so many are served; absent = all at once. */
+  /** Maintenance drains a node only while at least this many slots are served. If absent, all slots move at once. */
   readonly minAvailable?: number | undefined;
-  /** How slots that share nodes are spread over zones; absent = they are not. */
+  /** Whether slots that share nodes are spread across zones. If absent, they are not. */
   readonly spread?: "preferred" | "required" | undefined;
-  /** Slots that must be served for the service not to be down. */
+  /** The number of slots that must be served for the service to be up. */
   readonly need: number;
-  /** `each`: every slot is a service of its own; `shared`: all slots together carry one service. */
+  /** `each`: every slot is a separate service. `shared`: all slots together carry one service. */
   readonly hosting: "each" | "shared";
-  /** Slots that must be served however little is asked; absent = one. */
+  /** The number of slots that must be served even at the lowest load. Defaults to 1. */
   readonly needAlways?: number | undefined;
-  /** What a service does once more when it starts again where it was; absent = nothing. */
+  /** The time a service spends replaying work after a restart in place. Defaults to none. */
   readonly replay?: Law | undefined;
-  /** How nodes that may not all reach one another decide who serves; absent = the cluster acts as one. */
+  /** How nodes decide who serves when they may be partitioned. If absent, failover is centralized. */
   readonly membership?: MembershipPlan | undefined;
-  /** What stops the whole service at once, or spoils its data everywhere; absent = nothing does. */
+  /** Events that stop the whole service at once or corrupt all copies of its data. Defaults to none. */
   readonly disruptions?: readonly DisruptionSpec[] | undefined;
-  /** Planned work on one node after another; absent = nobody touches them. */
+  /** Rolling maintenance, one node after another. Defaults to none. */
   readonly maintenance?: readonly NodeWork[] | undefined;
-  /** The failure domain that the backup stands in, by number; absent = none. */
+  /** The index of the failure domain that holds the backup, if any. */
   readonly backupIn?: number | undefined;
-  /** All slots do one job together, which takes so long to begin again; absent = each goes on without the others. */
+  /** If set, all slots run one job, which takes this long to restart. If absent, slots are independent. */
   readonly restart?: Law | undefined;
-  /** A lost server is rebuilt from its backup instead of being repaired. */
+  /** If set, a lost server is rebuilt from its backup instead of being repaired. */
   readonly rebuild?: RebuildLaws | undefined;
-  /** What a drill does to it; absent in every other reading. */
+  /** The fault-injection experiment. Set only in drills. */
   readonly experiment?: Experiment | undefined;
 }
 

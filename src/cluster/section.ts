@@ -8,62 +8,73 @@ import type { RepairSpec } from "./node/repairSpec.js";
 import type { Designs } from "./traits.js";
 
 /**
- * A section of a scenario, beside the part of the cluster that reads it. Each function names of the document, or of the
- * specification, only what it looks at. `sections.ts` lists them all.
+ * One section of a scenario, defined next to the mechanism that reads it. Each function's parameter type names only the
+ * fields of the document or specification that it uses. `scenarioSectionRegistry.ts` lists all sections.
  */
 export interface Section<Schema extends z.ZodType, Document, Spec, Whole> {
-  /** What may stand in it, each field with its help. */
+  /** The allowed fields, each with its help text. */
   readonly schema: Schema;
-  /** Other fields that its checks read: while one of those is malformed, what they find would only be its echo. */
+  /**
+   * Other fields that the checks read. The checks are skipped while one of these is malformed, since they would only
+   * report follow-on errors.
+   */
   readonly reads?: readonly string[];
-  /** What the section comes to, every default filled; undefined where the cluster does without it. */
+  /** Resolves the section, filling in every default. Returns undefined if the cluster does not use it. */
   spec(document: Document, ground: Ground): Spec;
-  /** What of it is well formed and still cannot be. */
+  /** Returns errors in values that are well formed but impossible. */
   findings?(document: Document, about: About): Finding[];
-  /** What people get wrong with it, said before the figures. */
+  /** Returns warnings about common mistakes, which are shown before the metrics. */
   warnings?(spec: Whole, asked: Asked): Warning[];
-  /** How long what it describes takes to pass: repairs, rebuilds, what people do. A run warms up for many of the longest. */
+  /**
+   * Returns the durations of the section's processes, such as repairs, rebuilds and manual work. A run warms up for
+   * many multiples of the longest.
+   */
   delays?(spec: Whole): readonly Law[];
-  /** Seconds of the past that count in what it describes, such as work not yet saved. */
+  /** Returns how many seconds of the past affect the section's state, for example through unsaved work. */
   remembers?(spec: Whole): number;
-  /** Lives of what it describes beside the nodes: those that remember their age are waited for as well. */
+  /**
+   * Returns the lifetimes of the section's components other than nodes. The warm-up also covers those that are not
+   * memoryless.
+   */
   lives?(spec: Whole): readonly Law[];
-  /** What a run leaves out because the section is absent, or though it is there; in words. */
+  /** Describes what a run does not model, either because the section is absent or despite its presence. */
   leavesOut?(spec: Whole): string[];
 }
 
-/** What a section's silence is filled from. */
+/** The values from which a section fills in its defaults. */
 export interface Ground extends Pick<Designs, "design"> {
   readonly nodes: number;
   readonly defaults: Defaults;
-  /** From a failure to its declaration: what the section says itself, else as the scenario has it; over its network. */
+  /**
+   * Returns the time from a failure to its detection over the scenario's network: `own` if given, else the scenario's.
+   */
   detection(own: LawNotation | undefined): Law;
-  /** A repair by a crew, as the section says itself, else as the scenario has it. */
+  /** Returns the repair by a crew: `own` if given, else the scenario's. */
   repair(own: LawNotation | undefined): RepairSpec;
-  /** A person finishes what did not work by itself. */
+  /** Returns the time an operator needs to finish what did not work automatically. */
   manual(): Law;
-  /** By which heartbeats nodes are found dead; undefined when detection is no matter of heartbeats. */
+  /** Returns the heartbeat settings that detect dead nodes, or undefined if detection does not use heartbeats. */
   watching(): Watching | undefined;
 }
 
-/** What checks know of a document as a whole. */
+/** What a section's checks know about the document as a whole. */
 export interface About extends Designs {
-  /** All nodes; undefined when nothing tells how many there are. */
+  /** The total number of nodes, or undefined if the document does not determine it. */
   readonly nodes: number | undefined;
-  /** How nodes fail, by name. */
+  /** The names of the nodes' failure modes. */
   readonly modes: readonly string[];
-  /** What is taken where the document is silent. */
+  /** The defaults for values that the document omits. */
   readonly defaults: Defaults;
 }
 
-/** What is asked of a cluster, as far as a warning may depend on it. */
+/** The facts about a run that a section's warnings may depend on. */
 export interface Asked extends Designs {
   readonly architecture: string;
   readonly state: "stateless" | "stateful";
   readonly onPlatform: boolean;
-  /** Are the figures solved, and not simulated? */
+  /** True if the metrics are solved exactly rather than simulated. */
   readonly isSolved: boolean;
-  /** Of a service: its unavailability, or a bound of it. */
+  /** The unavailability of one service, or a bound on it. */
   readonly unavailability: number;
 }
 
@@ -72,7 +83,7 @@ export interface Warning {
   readonly text: string;
 }
 
-/** The section as it is given; only its types are found. */
+/** Returns its argument unchanged. It exists to infer a section's type parameters. */
 export const section = <Schema extends z.ZodType, Document, Spec, Whole>(
   given: Section<Schema, Document, Spec, Whole>,
 ): Section<Schema, Document, Spec, Whole> => given;

@@ -27,7 +27,10 @@ import { checkpoints } from "./training/checkpointsSection.js";
 import { stragglers } from "./training/stragglersSection.js";
 import { cascade } from "./work/cascadeSection.js";
 
-/** The sections of a scenario that parts of the cluster, or accounts of its work, read, by name, in the order in which they are read and told. */
+/**
+ * The scenario sections that cluster mechanisms or work accounts read, by name, in the order in which they are parsed
+ * and reported.
+ */
 export const SECTIONS = {
   standby,
   pods,
@@ -61,11 +64,11 @@ export const SECTIONS = {
 type Sections = typeof SECTIONS;
 type Name = keyof Sections;
 type Come<N extends Name> = ReturnType<Sections[N]["spec"]>;
-/** What a cluster may do without. */
+/** The names of the sections that may resolve to undefined. */
 type Spare = { [N in Name]: undefined extends Come<N> ? N : never }[Name];
 
-/** The schema of each section: every one may be left out. */
+/** The schema of each section. All sections are optional. */
 export type SectionSchemas = { readonly [N in Name]: z.ZodOptional<Sections[N]["schema"]> };
 
-/** What each section comes to. */
+/** The resolved specification of each section. */
 export type SectionSpecs = { readonly [N in Exclude<Name, Spare>]: Come<N> } & { readonly [N in Spare]?: Come<N> };

@@ -4,152 +4,196 @@ import type { FaultId, NodeId, OriginId, SlotId } from "./ids.js";
 import type { Poll } from "./membership/votes/votes.js";
 import type { Sides } from "./network/partitions.js";
 
-/** What parts of a cluster tell one another, in the order in which one failure goes through them. `wiring.ts` says who hears what. */
+/**
+ * The events that cluster mechanisms send to each other, in the order in which a failure passes through them.
+ * `mechanismWiring.ts` lists the listeners of each.
+ */
 export interface Signals extends Pulse {
-  /** All parts of a working node that can fail by this fault do so at once. */
+  /** All components of a working node that are subject to this fault fail at once. */
   partsFail(node: NodeId, fault: FaultId): void;
-  /** A fault befalls a working node. */
+  /** A fault hits a working node. */
   nodeFails(node: NodeId, fault: FaultId): void;
-  /** A node stops working: it leaves what it did, and `origin` is why. Its role is still what it was. */
+  /** A node stops working and abandons its work, because of `origin`. Its role has not changed yet. */
   nodeStops(node: NodeId, origin: OriginId): void;
-  /** A node that works gives up what it does, because it is switched off; `origin` is why. */
+  /** A working node abandons its work because it is being switched off, because of `origin`. */
   workLeft(node: NodeId, origin: OriginId): void;
-  /** A node is lost, and nobody has noticed. */
+  /** A node is down, and the failure has not been detected yet. */
   nodeLost(node: NodeId): void;
-  /** A failure domain is down, or back. */
+  /** A failure domain has gone down or come back. */
   domainTurned(domain: number, isDown: boolean, origin: OriginId): void;
-  /** What is in a failure domain is destroyed; it is down, and will be back with everything new. */
+  /** The contents of a failure domain are destroyed. It is down, and everything in it will be new when it returns. */
   domainDestroyed(domain: number): void;
-  /** Nobody has to find a lost node any more: it is known to be off, or works again. */
+  /** A failed node no longer needs to be detected: it is known to be off, or works again. */
   detectionOff(node: NodeId): void;
-  /** A lost node is found by other means than its own law of detection: now, or when another law says. */
+  /**
+   * A failed node is detected by something other than its own detection time: immediately, or after a delay drawn from
+   * `distribution`.
+   */
   nodeFound(node: NodeId): void;
   nodeFoundAfter(node: NodeId, law: Law): void;
-  /** Restarts in place of a declared node have not helped: it is recovered from as if there had been none. */
+  /** Restarting a node in place has not helped. Recovery proceeds as if no restart had been tried. */
   restartsFailed(node: NodeId): void;
-  /** The cluster has declared a node lost: it is out, and another may take over its work under a law. */
+  /** The cluster has declared a node down. Another node may take over its work, which takes the time `takeover`. */
   nodeGone(node: NodeId, takeover: Law): void;
-  /** Planned work waits for a node to be empty: what it holds moves, as fast as it may; `fault` is the work. */
+  /**
+   * Maintenance is waiting for a node to be empty, so its slots move as fast as allowed. `fault` identifies the
+   * maintenance.
+   */
   drains(node: NodeId, fault: FaultId): void;
-  /** A node takes up the slot that it holds, under a law. */
+  /** A node starts to bring up the slot that it now holds, which takes a time drawn from `distribution`. */
   takeUp(node: NodeId, law: Law): void;
-  /** A node begins to take over what another one still holds. */
+  /** A node starts to take over a slot that another node still holds. */
   claimBegins(node: NodeId, law: Law): void;
-  /** A node that is back takes up the slot that it kept or that waited for one. */
+  /** A recovered node resumes the slot that it kept, or one that was waiting for a node. */
   takeBack(node: NodeId): void;
-  /** A node is back, and nothing waits for it: it takes what others could not take over. */
+  /** A node has recovered and no slot is waiting for it, so it takes any slot whose takeover is stuck. */
   serverBack(node: NodeId): void;
-  /** A takeover has worked. */
+  /** A takeover has succeeded. */
   takeoverWorks(node: NodeId): void;
-  /** A takeover is broken off. */
+  /** A takeover is canceled. */
   takeoverOff(node: NodeId): void;
-  /** A lost node is to be repaired, or its server to be rebuilt. */
+  /** A failed node needs to be repaired, or to be rebuilt from its backup. */
   toRepair(node: NodeId): void;
   toRebuild(node: NodeId): void;
-  /** The repair of a node stops where it is, and nobody waits for it: where it stands, nothing can be done. */
+  /** A node's repair stops, and it leaves the repair queue, because no work is possible at its location. */
   repairHalted(node: NodeId): void;
-  /** What ails a node is over now, whatever its repair would have taken. */
+  /** A node's fault is over now, regardless of the remaining repair time. */
   repairOff(node: NodeId): void;
-  /** Crews work from now on at this speed: 1, or 0 while they are at home. */
+  /** Crews work at this speed from now on: 1, or 0 outside working hours. */
   paceTurned(speed: number): void;
-  /** A crew begins to repair a node, for which it takes a spare part; some of these have come. */
+  /**
+   * A crew starts to repair a node and takes a spare part for it. `sparePartsArrived` signals a delivery of spare
+   * parts.
+   */
   crewBegins(node: NodeId): void;
   partsCame(): void;
-  /** A new part is there, and can be put in only while its node is down. */
+  /** A replacement component has arrived that can only be installed while its node is down. */
   partReady(node: NodeId, fault: FaultId): void;
-  /** A node works again; `asBefore`: it may go on serving what it still holds, as if nothing had been. */
+  /** A node works again. If `asBefore`, it may continue to serve the slot it still holds as if nothing had happened. */
   nodeBack(node: NodeId, asBefore: boolean): void;
-  /** Parts of a node that failed by a fault are new; all parts that could fail by it are; all of its parts are. */
+  /**
+   * Components of a node are as good as new: those that failed by this fault (`componentsRenewed`), all that are
+   * subject to it (`modeRenewed`), or all of them (`nodeRenewed`).
+   */
   partsRenewed(node: NodeId, fault: FaultId): void;
   modeRenewed(node: NodeId, fault: FaultId): void;
   nodeRenewed(node: NodeId): void;
-  /** Who reaches whom may have changed. On a platform, a fault may come with the index of the timelines that it follows. */
+  /**
+   * Connectivity between nodes may have changed. On a platform, `timelines` may give the index of the timelines that
+   * the network fault follows.
+   */
   contactTurned(timelines?: number): void;
-  /** A node may have come to work or have stopped: who watches its heartbeats takes note. */
+  /** A node may have started or stopped working, which matters to whatever monitors its heartbeats. */
   nodeTurned(node: NodeId): void;
-  /** A living node is taken for dead; it is heard again. */
+  /** A live node is suspected to be dead. `suspicionCleared` signals that it is heard again. */
   suspected(node: NodeId): void;
   heardAgain(node: NodeId): void;
-  /** An experiment's partition has these sides now; null = it is over. Whether contact has turned is told afterwards. */
+  /**
+   * An injected partition now has these sides, or has healed (null). Any change in connectivity is signaled afterwards.
+   */
   divides(partition: number, sides: Sides | null): void;
-  /** The heartbeats of a node come so many seconds later. */
+  /** A node's heartbeats arrive `delay` seconds late. */
   beatsDelayed(node: NodeId, delay: number): void;
-  /** Where groups judge anew of a node: whether it may serve, whether it is at work, and whom to blame. */
+  /**
+   * The membership logic has reevaluated a node: whether it may serve, whether it is working, and which origin to
+   * blame.
+   */
   judged(node: NodeId, may: boolean, works: boolean, origin: OriginId): void;
-  /** Groups want these lost nodes off, and no others any more; `origin` is why. */
+  /** The membership groups now want exactly these lost nodes fenced, because of `origin`. */
   wantedOff(nodes: ReadonlySet<NodeId>, origin: OriginId): void;
-  /** A node is known to be off: it serves nothing, and its slot may go elsewhere. */
+  /** A node is known to be off. It serves nothing, and its slot may move. */
   nodeOff(node: NodeId): void;
-  /** Two that wrote the same are in touch again; this one goes on. What they wrote need not be reconciled any more. */
+  /**
+   * Two nodes that wrote the same data are in contact again, and `node` continues. `reconcileCanceled` signals that
+   * their writes no longer need reconciling.
+   */
   writersMet(node: NodeId, origin: OriginId): void;
   reconcilingOff(node: NodeId): void;
 }
 
-/** What parts of a cluster ask one another. Who passes a question on answers undefined. */
+/**
+ * The queries that cluster mechanisms ask each other. A responder returns undefined to pass the query on to the next
+ * one.
+ */
 export interface Gates {
-  /** Does the failure of an idle spare stay unseen? */
+  /** Returns whether the failure of an idle spare goes undetected. */
   staysUnseen(node: NodeId): boolean;
-  /** Does it still matter, once a node is declared, of which class its incident was? */
+  /** Returns whether the class of a node's incident still matters after the node is declared down. */
   keepsIncident(node: NodeId): boolean;
-  /** Is a node down because that was planned, or taking over from one that is? Then people stand by, and it works. */
+  /**
+   * Returns whether a node is down for maintenance, or is taking over from one that is. Operators then supervise the
+   * move, so it succeeds.
+   */
   isAttended(node: NodeId): boolean;
-  /** Is a node down, or being emptied, for work that has waited for the hours in which least is asked? */
+  /** Returns whether some node is down or draining for maintenance that waited for off-peak hours. */
   isQuietWork(): boolean;
-  /** Must what a node holds move before planned work takes it down? */
+  /** Returns whether a node's slots must move before maintenance takes it down. */
   isToBeDrained(node: NodeId): boolean;
-  /** Was a slot lost by plan? */
+  /** Returns whether a slot was lost to planned maintenance. */
   isPlanned(slot: SlotId): boolean;
-  /** Is a slot that no node has for itself being started on one? */
+  /** Returns whether a slot without a dedicated node is currently starting on some node. */
   isStarting(slot: SlotId): boolean;
-  /** Can a node be repaired where it stands, or replaced already? */
+  /** Returns whether a node can be repaired at its location, or can be replaced yet. */
   mayRepair(node: NodeId): boolean | undefined;
-  /** Was a node destroyed with the domain that it is in? */
+  /** Returns whether a node was destroyed along with its failure domain. */
   isDestroyed(node: NodeId): boolean;
-  /** Is a failure domain down, or one that it lies in? */
+  /** Returns whether a failure domain, or one that contains it, is down. */
   isDark(domain: number): boolean;
-  /** To how many slots of lost sites clients still turn, though the loss is known. */
+  /** Returns how many slots of lost sites clients are still routed to, although the loss has been detected. */
   slotsAstray(): number;
-  /** How fast crews work just now: 1, or 0 while they are at home. */
+  /** Returns the current speed of the crews: 1, or 0 outside working hours. */
   pace(): number;
-  /** Is there a spare part for a repair? */
+  /** Returns whether a spare part is available for a repair. */
   hasPart(): boolean;
-  /** A repair has ended: does the node work? If not, what comes next has begun. */
+  /** Returns whether a node works after its repair has ended. If not, the next recovery step has been started. */
   isMended(node: NodeId): boolean;
-  /** Is a lost server rebuilt from its backup instead of being repaired? */
+  /** Returns whether a lost server is rebuilt from its backup instead of being repaired. */
   isRebuilt(node: NodeId): boolean;
-  /** What a node holds beside a slot of its own, as a number that nodes alike have in common; 0 = nothing. */
+  /**
+   * Returns a number that summarizes what a node hosts besides a slot of its own. Equivalent nodes have the same
+   * number, and 0 means nothing.
+   */
   load(node: NodeId): number;
-  /** May what a lost node holds go elsewhere? */
+  /** Returns whether a failed node's slots may move to other nodes. */
   mayLeave(node: NodeId): boolean;
-  /** How many slots stay with lost nodes for now: until a person says that these are gone, or in case they are soon back? */
+  /**
+   * Returns how many slots remain on failed nodes for now: until an operator confirms that the nodes are gone
+   * (`byOperator`), or in case they return soon.
+   */
   slotsHeld(byPerson: boolean): number;
-  /** Does a node lack what a lost one has written, so that nobody promotes it before that is back? */
+  /**
+   * Returns whether a node lacks writes that a failed node has, so that it is not promoted before that node returns.
+   */
   isBehind(node: NodeId): boolean;
-  /** An idle node that works, of those `near` sees, for a slot that needs one; −1 = none. */
+  /** Returns a working idle node among `candidates` for a slot that needs one, or −1 if there is none. */
   spareFor(slot: SlotId, near: Near): NodeId;
-  /** Writes for each node whether its group has quorum, where that depends on what went before; false = it does not. */
+  /**
+   * Records in `poll` whether each node's group has quorum, if that depends on history. Returns false if it does not.
+   */
   count(poll: Poll): boolean;
-  /** Is a living node taken for dead? */
+  /** Returns whether a live node is suspected to be dead. */
   isSuspected(node: NodeId): boolean;
-  /** Does a node send no heartbeats? Else, the share of them that leaves it well. */
+  /**
+   * Returns whether a node sends no heartbeats. If it does send them, `heartbeatPassRate` is the fraction that get out.
+   */
   isSilent(node: NodeId): boolean;
   beatsKept(node: NodeId): number;
-  /** May groups make sure that a node they have lost is off before they take over what it did? */
+  /** Returns whether a group can make sure that a lost node is off before taking over its work. */
   canFence(): boolean;
-  /** How many nodes are about to be switched off. */
+  /** Returns how many nodes are about to be fenced. */
   fencedNow(): number;
-  /** How far the fencing of a node has come (`Shot`). */
+  /** Returns how far the fencing of a node has progressed (see `FencingStage`). */
   shotAt(node: NodeId): number;
-  /** Adds seconds of downtime to what they are due to (see `Model.attribute`); true once that is done. */
+  /** Attributes seconds of downtime to their causes (see `Model.attribute`). Returns true once that is done. */
   attribute(seconds: number, sums: Float64Array, from: number): true | undefined;
 }
 
-/** The nodes among which a spare is looked for. */
+/** The set of nodes in which to look for a spare. */
 export interface Near {
-  /** How many of them have a role. */
+  /** Returns how many candidates have this role. */
   count(role: number): number;
-  /** Of those with a role the one to take; −1 = there is none. */
+  /** Returns the preferred candidate with this role, or −1 if there is none. */
   pick(role: number): NodeId;
-  /** All that might be taken as well as that one. */
+  /** Returns all candidates with this role that are as good a choice as the preferred one. */
   alike(role: number): readonly NodeId[];
 }

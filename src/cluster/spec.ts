@@ -7,33 +7,36 @@ import type { QuorumSpec } from "./quorum/quorumSpec.js";
 import type { SectionSpecs } from "./sections.js";
 
 /**
- * What a person says about a cluster, with every unit resolved (seconds, shares of one) and every default filled.
- * The scenario floor makes it from YAML and flags; an architecture reads it and builds a plant. What parts read of it beside
- * nodes, load, crews and takeover comes from the sections of `sections.ts`.
+ * The user's description of a cluster, with all units resolved (seconds, fractions of one) and all defaults filled in.
+ * The scenario layer creates it from YAML and flags, and an architecture turns it into a `ClusterConfig`. Everything
+ * other than nodes, load, crews and takeover comes from the sections in `scenarioSectionRegistry.ts`.
  */
 export interface ClusterSpec extends SectionSpecs {
-  /** All nodes, spares included; ≥ 1. */
+  /** The total number of nodes, including spares; at least 1. */
   readonly nodes: number;
   /** Node classes; their counts add up to `nodes`. Nodes of one class are interchangeable. */
   readonly classes: readonly NodeClassSpec[];
-  /** Nodes that must serve for the service to be up (k of n); undefined = the architecture's own rule. */
+  /** The number of nodes that must serve for the service to be up (k of n). Defaults to the architecture's own rule. */
   readonly need?: number | undefined;
-  /** Idle nodes kept in reserve; undefined = the architecture's own rule. */
+  /** The number of idle nodes kept in reserve. Defaults to the architecture's own rule. */
   readonly spares?: number | undefined;
-  /** Load and capacity in the same unit of work a second; undefined = only `need` decides. */
+  /** Load and capacity, in the same unit of work per second. If undefined, only `need` applies. */
   readonly load?: LoadSpec | undefined;
-  /** Repair crews that work at once; +Infinity = one for each node. */
+  /** The number of repair crews that can work at once; +Infinity means one per node. */
   readonly crews: number;
   readonly takeover: TakeoverSpec;
-  /** When its platform moves nothing from a zone; undefined = it always does. */
+  /** When the platform suspends evictions from a zone. If undefined, it always evicts. */
   readonly evictions?: EvictionRule | undefined;
-  /** How its platform meets whatever takes a node beside its own failures; undefined = as each of these says, and by `takeover`. */
+  /**
+   * How the platform responds when a node is lost to something other than its own failure modes. If undefined, each
+   * cause's own detection time and `takeover` apply.
+   */
   readonly byPlatform?: ByPlatform | undefined;
-  /** How its platform handles network faults; undefined without a platform, or where the network never fails. */
+  /** How the platform handles network faults. Undefined without a platform, or if the network never fails. */
   readonly partitionHandling?: PartitionHandling | undefined;
-  /** The quorum that its platform brings where the scenario has neither a quorum nor network faults. */
+  /** The platform's built-in quorum, used if the scenario specifies neither a quorum nor network faults. */
   readonly platformQuorum?: QuorumSpec | undefined;
-  /** False: while the service is down the surviving nodes do not fail (they are idle). */
+  /** If false, surviving nodes are idle while the service is down, and do not fail. */
   readonly survivorsFailWhileDown: boolean;
 }
 
@@ -45,84 +48,104 @@ export interface NodeClassSpec {
 
 /** One way in which a node fails, with its own clock, detection and repair. */
 export interface FailureModeSpec extends RepairSpec {
-  /** "hardware", "os", "application"… It is also the origin to which downtime is charged. */
+  /** For example "hardware", "os" or "application". It also names the origin that downtime is attributed to. */
   readonly name: string;
-  /** What it takes away; a node unless told. */
+  /** The class of disruption. Defaults to the loss of a node. */
   readonly disruption?: DisruptionClass | undefined;
-  /** Life of one part until it fails. */
+  /** The time to failure of one component. */
   readonly life: Law;
-  /** The share of its failures that befalls all nodes of a class at the same moment, in [0, 1]; absent = none. Needs an exponential life. */
+  /**
+   * The beta factor: the fraction of failures that hit all nodes of a class at once, in [0, 1]. Defaults to 0. Requires
+   * an exponential lifetime.
+   */
   readonly beta?: number | undefined;
-  /** From the failure to its declaration by the cluster. */
+  /** The time from the failure until the cluster declares the node down. */
   readonly detection: Law;
-  /** True: the repair waits for a crew; false: it starts at detection by itself (a reboot, a restart). */
+  /** If true, the repair waits for a crew. If false, it starts automatically on detection (a reboot or restart). */
   readonly needsCrew: boolean;
-  /** Crews that repair this and nothing else; absent = those of the cluster, or of the place it is in. */
+  /** Crews dedicated to this failure mode. Defaults to the crews of the cluster or of the node's failure domain. */
   readonly crews?: number | undefined;
   /** "failover": the slot leaves the node; "in-place": the slot stays and returns when the repair ends. */
   readonly recovery: "failover" | "in-place";
-  /** What is tried on the node, one after another, before `recovery` and `repair`; absent = nothing. */
+  /** Restarts that are tried on the node, in order, before `recovery` and `repair`. Defaults to none. */
   readonly restarts?: readonly RestartSpec[] | undefined;
   /**
-   * Where detection and takeover depend on one another or on the mode: the classes of its incidents, which then replace
-   * `detection` and the takeover's own law.
+   * Incident classes, for when detection and takeover depend on each other or on the mode. They replace `detection` and
+   * the takeover's own distribution.
    */
   readonly incidents?: readonly IncidentClass[] | undefined;
-  /** After a repair it fails again soon, with this probability and under this law; absent = a repaired part is as good as new. */
+  /**
+   * With this probability the component fails again soon after a repair, after the given time. If absent, a repaired
+   * component is as good as new.
+   */
   readonly repeats?: { readonly probability: number; readonly after: Law } | undefined;
-  /** True of a stall: the node goes on where it stopped, so it replays no log, and no spare stays failed unseen. */
+  /**
+   * True for a transient stall: the node continues where it stopped, so it replays no log and leaves no latent failure
+   * on a spare.
+   */
   readonly passes?: boolean | undefined;
-  /** Redundancy within the node; an ordinary mode has one part and needs it. */
+  /** Redundancy within the node. An ordinary mode has a single, required component. */
   readonly parts: PartsSpec;
 }
 
-/** Incidents of a mode that are alike: within a class, how soon they are declared tells nothing of what comes after. */
+/**
+ * A group of similar incidents of one failure mode. Within a class, the detection time is independent of what follows.
+ */
 export interface IncidentClass {
-  /** The probability that an incident is of this class; all of a mode add up to 1. */
+  /** The probability that an incident belongs to this class. The classes of a mode sum to 1. */
   readonly share: number;
-  /** From the failure to its declaration. */
+  /** The time from the failure until the node is declared down. */
   readonly detection: Law;
-  /** From the declaration on what the node had stays with it for so long, and starts there again if it is back; absent = not at all. */
+  /**
+   * How long the node's slots stay on it after it is declared down. They restart there if it returns in time. Defaults
+   * to no delay.
+   */
   readonly held?: Law | undefined;
-  /** From there to the service restored elsewhere. */
+  /** The time from the release of the slots until service is restored on another node. */
   readonly recovery: Law;
 }
 
-/** What may befall a node, as it looks to a platform: it goes dark, or it is stopped in good order. */
+/** How a platform responds to the two ways it can lose a node: a sudden host loss and a graceful stop. */
 export type ByPlatform = { readonly [K in "hostLoss" | "stop"]?: Met | undefined };
 
-/** How a platform meets a fault: its detection, and with it the takeover, where it has one. */
+/** How a platform responds to a fault: the detection time and, if it has one, the takeover that goes with it. */
 export type Met = Pick<FailureModeSpec, "detection" | "incidents"> & {
-  /** How long what a node does stands still while it is moved by plan, where that is no takeover. */
+  /** How long a node's work pauses during a planned move that is not a takeover. */
   readonly moves?: Law | undefined;
 };
 
 export interface PartsSpec {
   readonly count: number;
-  /** Working parts below which the node fails. */
+  /** The node fails when fewer than this many components work. */
   readonly need: number;
-  /** From the failure of one part to its replacement; the node still runs (no crew). */
+  /** The time from a component's failure to its replacement. The node keeps running, and no crew is needed. */
   readonly swap: Law;
-  /** The replacement needs the node down for so long: planned work, due after `swap`; absent = it is done while the node runs. */
+  /**
+   * The node downtime that the replacement requires, as planned work that is due after `swap`. If absent, the component
+   * is hot-swapped.
+   */
   readonly nodeDown?: Law | undefined;
 }
 
 export interface LoadSpec {
-  /** Requests (or work) a second asked of the whole service. */
+  /** The requests (or work) per second that the whole service receives. */
   readonly demand: number;
-  /** Requests (or work) a second one node can carry. */
+  /** The requests (or work) per second that one node can handle. */
   readonly capacityPerNode: number;
-  /** Share of the demand below which the service counts as down, in (0, 1]. */
+  /** The service counts as down when it serves less than this fraction of the demand, in (0, 1]. */
   readonly minimum: number;
 }
 
 export interface TakeoverSpec {
-  /** From the decision to the slot served again on another node. */
+  /** The time from the failover decision until another node serves the slot. */
   readonly law: Law;
-  /** Probability that a takeover works by itself, in [0, 1]. */
+  /** The probability that a takeover succeeds automatically, in [0, 1]. */
   readonly coverage: number;
-  /** A person finishes a takeover that did not work. */
+  /** The time an operator needs to finish a failed takeover. */
   readonly manual: Law;
-  /** True: nothing else ends that, whatever server is back; absent = the next one that is back takes the work. */
+  /**
+   * If true, only an operator can finish a failed takeover. By default, the next server that recovers also takes the
+   * work.
+   */
   readonly waitsForPerson?: boolean | undefined;
 }

@@ -1,54 +1,65 @@
 /**
- * What a design declares of itself, so that nobody else has to know designs by name: sections of a scenario, platforms and the planner
- * ask for a trait. What a design does not declare is not so.
+ * The properties that an architecture declares, so that scenario sections, platforms and the planner test for a trait
+ * instead of an architecture's name. An undeclared trait is false.
  */
 export interface Traits {
   /**
-   * What it is for: nothing, getting back after a loss, going on through it, or both, by two sites. The planner tells it, and everybody who
-   * asks whether a design spans sites.
+   * The purpose of the design: none, disaster recovery, high availability, or both, using two sites. The planner
+   * reports it, and it determines whether a design spans sites.
    */
   readonly strategy: "none" | "dr" | "ha" | "ha+dr";
   /**
-   * False of one whose nodes all do one job and are asked for nothing: it has `checkpoints:` and `stragglers:`, and no plan for a service
-   * considers it unless it is named.
+   * False if all nodes run one job and serve no requests. Such a design accepts `checkpoints:` and `stragglers:`, and a
+   * plan for a service considers it only if it is named.
    */
   readonly serves?: false;
-  /** Failover: what a lost node served starts on another one. Asked by `volume:`, `network:`, platforms and a plan's restarts in place. */
+  /**
+   * The work of a failed node moves to another node. Used by `volume:`, `network:`, platforms and a plan's restarts in
+   * place.
+   */
   readonly failsOver?: true;
-  /** Standbys follow the node that serves, each with a copy of the data if it is told to. Asked by `replication:`, platforms and plans. */
+  /**
+   * Standbys follow the active node, each with a copy of the data if so configured. Used by `replication:`, platforms
+   * and plans.
+   */
   readonly standbysFollow?: true;
-  /** Every node serves the same service, and the others carry what a lost one did. Asked by `cascade:`, platforms, warnings and `capacity`. */
+  /**
+   * All nodes serve the same service, and the survivors carry a failed node's load. Used by `cascade:`, platforms,
+   * warnings and `capacity`.
+   */
   readonly sharesLoad?: true;
-  /** Each member has the data, and a majority of them decides. Asked by `quorum:`, `volume:`, platforms and plans. */
+  /**
+   * Every member has the data, and a majority of members decides. Used by `quorum:`, `volume:`, platforms and plans.
+   */
   readonly majorityDecides?: true;
-  /** A scheduler places pods where nodes have room. Asked by `pods:`, platforms and plans. */
+  /** A scheduler places pods on nodes that have room. Used by `pods:`, platforms and plans. */
   readonly placesPods?: true;
   /**
-   * One site serves and a second takes over: with its servers off, with a few of them, or with all. Asked by `recovery:`, `replication:` and
-   * plans. A design that spans sites and has none serves at all of them.
+   * One site serves and a second takes over; the second runs no servers, a few, or all of them. Used by `recovery:`,
+   * `replication:` and plans. A multi-site design without this trait serves from all sites.
    */
   readonly secondSite?: "off" | "small" | "full";
 }
 
-/** Do all nodes work on one thing, which stands still without any of them? */
+/** Returns whether all nodes run one job that halts when any of them is lost. */
 export const doesOneJob = ({ serves }: Traits): boolean => serves === false;
 
-/** Has it sites whatever the scenario says? */
+/** Returns whether the design has several sites, regardless of the scenario. */
 export const spansSites = ({ strategy }: Traits): boolean => strategy === "ha+dr";
 
-/** Does every site serve at once? */
+/** Returns whether all sites serve at the same time. */
 export const servesEverywhere = (design: Traits): boolean => spansSites(design) && !design.secondSite;
 
-/** Does it launch servers when it needs them, which somebody must have ready: a cloud? */
+/** Returns whether the design launches servers on demand, which requires a cloud with spare capacity. */
 export const launches = ({ secondSite = "full" }: Traits): boolean => secondSite !== "full";
 
-/** May what takes over have a copy of its own, which follows? */
+/** Returns whether the node or site that takes over can have its own replica of the data. */
 export const keepsCopies = (design: Traits): boolean => design.standbysFollow ?? spansSites(design);
 
-/** The designs, as far as a section of a scenario may ask about them. */
+/** What a scenario section can find out about the architectures. */
 export interface Designs {
-  /** The one of the scenario; a single node where it names none. */
+  /** The traits of the scenario's architecture, or of a single node if it names none. */
   readonly design: Traits;
-  /** The names of those that are so, for what is said to people. */
+  /** Returns the names of the architectures that satisfy a predicate, for use in messages. */
   designsThat(are: (design: Traits) => unknown): readonly string[];
 }

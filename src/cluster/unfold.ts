@@ -12,7 +12,10 @@ import type { Plant } from "./plant.js";
 import { innermost, type SitesSpec } from "./site/sitesSpec.js";
 import { ROLES, Role } from "./vocabulary.js";
 
-/** Numbers the nodes, parts, faults and origins of a plant; `parts` are those its model may have. */
+/**
+ * Assigns indices to the nodes, components, faults and origins of a configuration. `mechanisms` are those that its
+ * model may use.
+ */
 export function unfold(plant: Plant, parts: readonly ClusterPart[]): Cluster {
   const numbered = numberParts(plant.classes);
   const modes = plant.classes.flatMap((kind) => kind.modes);
@@ -65,7 +68,10 @@ export function unfold(plant: Plant, parts: readonly ClusterPart[]): Cluster {
   };
 }
 
-/** Does a takeover lose what the copy lags behind, or may it fail, and that be over when the server is back? */
+/**
+ * Returns whether a server's return matters during a takeover: either the takeover loses the replication lag, or it can
+ * fail and the returning server ends the outage.
+ */
 function followsServers({ takeover, replication }: Plant, faults: readonly Fault[]): boolean {
   const mayFail = takeover.coverage < 1 || faults.some((fault) => fault.takeover === takeover.manual);
   return replication?.lag !== undefined || (mayFail && !takeover.waitsForPerson);
@@ -73,7 +79,10 @@ function followsServers({ takeover, replication }: Plant, faults: readonly Fault
 
 const isSame = (a: Origin, b: Origin): boolean => a.name === b.name && a.disruption === b.disruption;
 
-/** Each origin once. Two of one name and different classes are two: a failure mode may be called as a part's own. */
+/**
+ * Removes duplicate origins. Origins with the same name but different classes are distinct, since a failure mode may
+ * have the same name as a mechanism's origin.
+ */
 const distinct = (all: readonly Origin[]): Origin[] =>
   all.filter((origin, i) => all.findIndex((other) => isSame(other, origin)) === i);
 
@@ -82,7 +91,10 @@ function speedIn(role: number, { standby }: Plant): number {
   return role === Role.IDLE ? standby.factor : 1;
 }
 
-/** Nodes are interchangeable only within their class and failure domain and, where membership matters, their rack and votes. */
+/**
+ * Returns the equivalence class of each node. Nodes are interchangeable only if they share their class and failure
+ * domain and, if membership is modeled, their rack and votes.
+ */
 function classesOf(
   kindOf: readonly number[],
   membership: Membership | null,

@@ -1,96 +1,104 @@
-/** What a node is doing. Everything below LOST works. */
+/** The state of a node. All roles below `LOST` are those of a working node. */
 export const Role = {
   IDLE: 0,
   ACTIVE: 1,
   TAKING: 2,
   MANUAL: 3,
-  /** It may not serve its slot: it is in a group without quorum. */
+  /** Not allowed to serve its slot, because its group has no quorum. */
   STOPPED: 4,
-  /** Takes over a slot that another node holds and may still serve. */
+  /** Taking over a slot that another node holds and may still be serving. */
   CLAIMING: 5,
-  /** Serves a slot that another node serves too. */
+  /** Serving a slot that another node also serves (split-brain). */
   RIVAL: 6,
-  /** Its data is reconciled with what another writer wrote. */
+  /** Reconciling its data with another writer's. */
   RECONCILING: 7,
-  /** Failed, and nobody has noticed. */
+  /** Failed, but not yet detected. */
   LOST: 8,
-  /** Declared failed: in repair or waiting for a crew; its slot has left it. */
+  /** Declared down, and in repair or waiting for a crew. Its slot has moved away. */
   BROKEN: 9,
-  /** An idle spare that failed unseen; it still looks idle. */
+  /** An idle spare with an undetected failure. It still looks idle. */
   LATENT: 10,
-  /** Declared failed; being repaired or restarted with its slot in place. */
+  /** Declared down, and being repaired or restarted while it keeps its slot. */
   RESTARTING: 11,
-  /** Lost for good; a person decides to rebuild it. */
+  /** Permanently lost, and waiting for an operator to decide to rebuild it. */
   DECLARING: 12,
   PROVISIONING: 13,
   RESTORING: 14,
 } as const;
 export const ROLES = 15;
 
-/** Of a slot that is served: its loss has no origin. */
+/** The downtime origin of a slot that is being served. */
 export const NO_ORIGIN = -1;
 
-/** What the handlers tell observers of paths. */
+/** The events that handlers report to path observers. */
 export const Mark = {
   /** A node failed (subject: node). */
   FAULT: 0,
-  /** The cluster declared it failed (subject: node). */
+  /** The cluster declared a node down (subject: node). */
   DETECTED: 1,
   /** A served slot stopped being served (subject: slot). */
   LOST: 2,
-  /** The loss of a slot was declared (subject: slot). */
+  /** The loss of a slot was detected (subject: slot). */
   DECLARED: 3,
   /** A slot is served again (subject: slot). */
   RESTORED: 4,
-  /** A service is restored where it was: nobody took it over (subject: 0). */
+  /** A service was restored in place, without a failover (subject: 0). */
   KEPT: 5,
-  /** A strike of an experiment hits a node (subject: node). */
+  /** An injected fault hit a node (subject: node). */
   STRUCK: 6,
-  /** A link, a switch, a port or the witness stopped working, or works again (subject: its number in its group). */
+  /** A link, switch, port or the witness failed or recovered (subject: its index in its group). */
   WIRE_TURNED: 7,
-  /** The nodes noticed that they reach one another in other groups than before (subject: 0). */
+  /** The nodes noticed that their membership groups have changed (subject: 0). */
   REGROUPED: 8,
-  /** A node may serve again, or may not any more: its group gained or lost quorum (subject: node). */
+  /** A node's group gained or lost quorum, so the node may or may not serve (subject: node). */
   QUORUM_HELD: 9,
   QUORUM_LOST: 10,
   /** A node was stopped because its group has no quorum (subject: node). */
   STOPPED: 11,
-  /** A node was switched off by others, or an attempt at it failed (subject: node). */
+  /** A node was fenced, or an attempt to fence it failed (subject: node). */
   FENCED: 12,
   FENCE_FAILED: 13,
-  /** A node begins to take a slot over (subject: node). */
+  /** A node started to take over a slot (subject: node). */
   PROMOTED: 14,
-  /** A second node began to write what another one writes (subject: node). */
+  /** A second node started to write the same data as another (subject: node). */
   SPLIT: 15,
-  /** Whoever clients ask knows where the service is now served (subject: 0). */
+  /** The service's new location was published to wherever clients look it up (subject: 0). */
   ANNOUNCED: 16,
-  /** The clients of a service that was lost are served again (subject: 0). */
+  /** The clients of a lost service are being served again (subject: 0). */
   REACHED: 17,
-  /** The loss of the serving site is declared, and the other site begins to take over; it has taken over (subject: 0). */
+  /**
+   * The active site was declared lost and the other site started to take over; `SITE_TAKEN_OVER` marks the end
+   * (subject: 0).
+   */
   SITE_DECLARED: 18,
   SITE_TAKEN: 19,
-  /** Of the members of a protocol: one stands for election, is not elected, goes, comes back (subject: its number). */
+  /**
+   * A member of a consensus protocol stood for election, was not elected, went down or came back (subject: its index).
+   */
   CAMPAIGN: 20,
   NOT_ELECTED: 21,
   MEMBER_GONE: 22,
   MEMBER_BACK: 23,
-  /** What is lost at this moment is lost by plan (subject: 0). */
+  /** Any loss at this moment is planned (subject: 0). */
   PLANNED: 24,
-  /** What a lost node had may go elsewhere from now on (subject: 0). */
+  /** A failed node's slots may move from now on (subject: 0). */
   LET_GO: 25,
   /**
-   * A fault that node monitoring does not cover has happened, and has been noticed. Subject: 0 for the loss of the serving site,
-   * otherwise 1 plus the number of a service-wide disruption.
+   * A fault that node monitoring does not cover has happened, or has been detected. The subject is 0 for the loss of
+   * the active site, otherwise 1 plus the index of a service-wide disruption.
    */
   UNNOTICED: 26,
   NOTICED: 27,
-  /** An incident begins: this number plus its kind, from `numberIncidentKind` (subject: 0). */
+  /** An incident began. The mark is this value plus the kind from `impactAndDisruptionIndex` (subject: 0). */
   DISRUPTED: 28,
-  /** Data is lost: this number plus that of the kind of loss, `LOSS_KINDS` in all (subject: the node that had it, or 0). */
+  /**
+   * Data was lost. The mark is this value plus the kind of loss, of which there are `DATA_LOSS_KIND_COUNT` (subject:
+   * the node that held the data, or 0).
+   */
   DATA_LOST: 48,
 } as const;
 
-/** Why a second is lost; `restart` is a repair with the service in place. */
+/** The phases that downtime is attributed to. `restart` is a repair during which the service stays on its node. */
 export const PHASES = [
   "detection",
   "failover",

@@ -46,7 +46,10 @@ import { disruptions } from "./work/disruptions.js";
 import { service } from "./work/service.js";
 import { suspension } from "./work/suspension.js";
 
-/** Every part there is. Their order is that of their state, of their activities and of what they do in a new world. */
+/**
+ * All cluster mechanisms. Their order determines the order of their state, their activities and their initialization in
+ * a new world.
+ */
 export const PARTS: readonly ClusterPart[] = [
   failures,
   service,
@@ -95,9 +98,10 @@ export const PARTS: readonly ClusterPart[] = [
 ];
 
 /**
- * The way of one failure, from top to bottom: who hears what, in which order. A cluster has either `oneMind` or `pods` or `groups` or
- * `siteRecovery`: what acts as one, what holds several slots a node, what may be divided, and what one site does for another differ
- * in these lines and nowhere else.
+ * Lists which mechanisms receive each signal and answer each gate, and in which order. Read from top to bottom, the
+ * signals follow the course of one failure. A cluster has exactly one of "oneMind" (centralized failover), "pods"
+ * (several slots per node), "groups" (partitionable membership) and "siteRecovery" (failover between sites). These four
+ * differ only in these lines.
  */
 export const WIRING: Wiring<Signals, Gates> = {
   signals: {
@@ -117,7 +121,7 @@ export const WIRING: Wiring<Signals, Gates> = {
       "heartbeats",
     ],
 
-    // A fault, and what the node did.
+    // A fault hits a node, and its work stops.
     partsFail: ["failures"],
     partReady: ["maintenance"],
     nodeFails: ["failures"],
@@ -125,11 +129,11 @@ export const WIRING: Wiring<Signals, Gates> = {
     workLeft: ["groups"],
     nodeLost: ["detection", "replication"],
 
-    // What is around nodes and storage is down, or back.
+    // A failure domain around nodes and storage goes down or comes back.
     domainTurned: ["storage", "witness", "redirection"],
     domainDestroyed: ["storage"],
 
-    // It is found, by its own law of detection or otherwise.
+    // The failure is detected, after its own detection time or by other means.
     nodeFound: ["detection"],
     nodeFoundAfter: ["detection"],
     detectionOff: ["detection", "spares"],
@@ -145,7 +149,7 @@ export const WIRING: Wiring<Signals, Gates> = {
     takeoverWorks: ["replication", "oneMind", "siteRecovery", "groups"],
     takeoverOff: ["takeover"],
 
-    // The node is mended and comes back.
+    // The node is repaired and returns.
     toRepair: ["pods", "repair"],
     toRebuild: ["rebuild"],
     repairHalted: ["repair"],
@@ -158,7 +162,7 @@ export const WIRING: Wiring<Signals, Gates> = {
     modeRenewed: ["failures"],
     nodeRenewed: ["failures", "maintenance"],
 
-    // Where nodes may not all reach one another.
+    // Signals for clusters that can be partitioned.
     contactTurned: ["groups"],
     nodeTurned: ["suspicion"],
     suspected: ["suspicion", "strikes"],

@@ -24,17 +24,18 @@ const { refusesTime, usesTime } = rulesFrom<z.output<typeof settings>>(
   "Akka 2.0 and later, PhiAccrualFailureDetector: require, toMillis",
 );
 
-/** Gossip of the decision and the start of the actors: assumed. */
+/** Time to gossip the downing decision and start the actors. Assumed. */
 const STARTED = uniform({ from: 0.5, to: 2 });
-/** unreachable-nodes-reaper-interval, seconds. */
+/** `unreachable-nodes-reaper-interval`, in seconds. */
 const UNREACHABLE_LOOK = 1;
 
 /**
- * An Akka cluster, whose singleton or shard region ran on the node that is lost: unreachable when φ of normal intervals
- * passes its threshold, downed once the membership has been stable, and started elsewhere after another wait, in which the other
- * side of a partition downs itself. One that stops leaves first.
- * Sources: akka cluster reference.conf (failure-detector, split-brain-resolver), SplitBrainResolverProvider.scala (downRemovalMargin);
- * Akka documentation, split brain resolver, expected failover time: about 45 s.
+ * Failover model of an Akka cluster that loses the node running a singleton or shard region. The node becomes
+ * unreachable when the phi accrual failure detector (normally distributed intervals) crosses its threshold, and is
+ * downed once membership has been stable. Its actors start elsewhere after the down removal margin, during which the
+ * other side of a partition downs itself. A node that shuts down gracefully leaves first.
+ * Sources: akka cluster reference.conf (failure-detector, split-brain-resolver), SplitBrainResolverProvider.scala
+ * (downRemovalMargin); Akka documentation, split brain resolver, expected failover time: about 45 s.
  */
 export const akka = platform({
   name: "akka",

@@ -43,15 +43,16 @@ const rules: readonly SettingRule<Settings>[] = [
   refusesNumber("healthy", between(2, 10), "HealthyThresholdCount must be between 2 and 10"),
 ];
 
-/** Auto Scaling looks at the health of its instances and launches: assumed a minute at most. */
+/** Time until Auto Scaling checks instance health and launches a replacement. Assumed to be at most a minute. */
 const REACTION = uniform({ from: 0, to: 60 });
 
 /**
- * An Application Load Balancer with an Auto Scaling group that uses its health checks (health check type ELB). A
- * target is out of rotation after `unhealthy` failed checks; requests go to the others from then on. The group then
- * replaces the instance, which is back, as the same node of the design, when it has passed its first check: that is
- * what "restored" means here. A target that stops in good order is deregistered first.
- * Sources: Elastic Load Balancing and EC2 Auto Scaling user guides; "after your target is registered, it must pass one health check".
+ * Failover model of an Application Load Balancer with an Auto Scaling group that uses its health checks (health check
+ * type ELB). A target leaves the rotation after `unhealthy` failed checks, and requests go to the other targets from
+ * then on. The group then replaces the instance. The replacement counts as the same node of the design, and as restored
+ * once it passes its first check. A target that shuts down gracefully is deregistered first.
+ * Sources: Elastic Load Balancing and EC2 Auto Scaling user guides; "after your target is registered, it must pass one
+ * health check".
  */
 export const awsAlb = platform({
   name: "aws-alb",

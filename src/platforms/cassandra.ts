@@ -19,10 +19,11 @@ const { refusesNumber, refusesTime } = rulesFrom<z.output<typeof settings>>(
 );
 
 /**
- * Cassandra: φ of exponential intervals passes its threshold a fixed time after the last heartbeat; from then on
- * coordinators ask other replicas. A node sends a heartbeat, and looks at φ, with each round of gossip. A killed process is found
- * no sooner (assumed); one that stops says so.
- * Source: phi_convict_threshold of cassandra.yaml; gossip every second; FailureDetector.
+ * Failover model of Cassandra. Its phi accrual failure detector (exponentially distributed intervals) convicts a node a
+ * fixed time after the last heartbeat, and coordinators then use other replicas. Each gossip round sends a heartbeat
+ * and evaluates φ. A killed process is assumed to be detected no sooner than a silent one. A node that shuts down
+ * gracefully announces it.
+ * Sources: phi_convict_threshold of cassandra.yaml; gossip every second; FailureDetector.
  */
 export const cassandra = platform({
   name: "cassandra",

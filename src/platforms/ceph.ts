@@ -39,27 +39,37 @@ const rules: readonly SettingRule<Settings>[] = [
   ),
 ];
 
-/** In leases: mon_lease_renew_interval_factor and mon_lease_ack_timeout_factor. */
+/** `mon_lease_renew_interval_factor` and `mon_lease_ack_timeout_factor`, as multiples of the lease. */
 const [RENEWED, GIVEN_UP] = [0.6, 2];
-/** An OSD reports at its first tick, one a second, after the interval: so much later on average. */
+/** Mean delay of a failure report, which an OSD sends at its first tick (one per second) after the report interval. */
 const TO_TICK = 0.5;
-/** osd_op_thread_timeout: an OSD whose worker is stuck for so long answers no pings. */
+/** `osd_op_thread_timeout`: an OSD whose worker thread is stuck this long stops answering pings. */
 const STUCK = deterministic({ value: 15 });
 
-/** Fitted to measurements of an idle cluster: until peers are refused, and two new maps and peering. */
+/**
+ * Time until peers get a refused connection, and time for two new maps and peering. Fitted to measurements of an idle
+ * cluster.
+ */
 const REFUSED = uniform({ from: 0, to: 0.3 });
 const PEERING = uniform({ from: 1, to: 2 });
-/** Fitted to the same: the share of elections that need a second round, and the new leader's first commit. */
+/**
+ * Fraction of elections that need a second round, and time of the new leader's first commit. Fitted to measurements of
+ * an idle cluster.
+ */
 const SECOND_ROUND = 0.1;
 const COMMIT = uniform({ from: 0.1, to: 0.6 });
 
 /**
- * Ceph. I/O that needs a lost OSD waits until the monitors have marked it down and its placement groups have peered. One that stops says so,
- * and a killed one refuses its peers; a silent one must be reported from several hosts, a grace after a ping without an answer. A monitor
- * that leads is missed by its lease, however it went, and an election without all monitors takes its whole timeout; I/O goes on meanwhile,
- * but no map changes, so an OSD lost with it is marked down only after the election. Left out: the longer grace of an OSD that has lagged before, and backfill.
- * Over the years a design counts only what the lost node served, though writes wait for every copy.
- * Sources: Ceph docs (monitor/OSD interaction), OSD.cc (heartbeat_entry), OSD.h (is_unhealthy), Paxos.cc, ElectionLogic.cc.
+ * Failover model of Ceph. I/O that needs a lost OSD blocks until the monitors mark it down and its placement groups
+ * have peered. A stopped OSD announces it and a killed one refuses connections. An unresponsive one must be reported
+ * from several hosts, a grace period after an unanswered ping.
+ * Loss of the lead monitor is always detected by lease timeout, and an election without all monitors runs for its full
+ * timeout. I/O continues meanwhile, but maps cannot change, so an OSD lost together with the monitor is marked down
+ * only after the election.
+ * Not modeled: the longer grace period of a laggy OSD, and backfill. Long-run results count only what the lost node
+ * served, although writes wait for every replica.
+ * Sources: Ceph docs (monitor/OSD interaction), OSD.cc (heartbeat_entry), OSD.h (is_unhealthy), Paxos.cc,
+ * ElectionLogic.cc.
  */
 export const ceph = platform({
   name: "ceph",
@@ -68,7 +78,8 @@ export const ceph = platform({
   settings,
   rules,
   faults: NODE_FAULTS,
-  // The monitor of the lowest rank wins any election that it is back for, and with all votes in nobody waits.
+  // The lowest-ranked monitor wins any election it is back in time for, and with all votes in, the election ends at
+  // once.
   returns: ({ struck }) => (struck === "monitor" ? (noticed) => (noticed ? COMMIT : immediate()) : inTime),
   disk: ({ struck }) =>
     struck === "monitor"
@@ -105,7 +116,7 @@ const monitorLost = ({ lease, election }: Settings): Step[] => [
   { name: "commit", law: COMMIT, ends: "restored" },
 ];
 
-/** Time from the loss of the leading monitor until the others can commit a map again. */
+/** Returns the time from the loss of the lead monitor until the others can commit a map again. */
 const electMonitor = (settings: Settings): Law =>
   inTurn(
     monitorLost(settings).map(({ law, chance }) =>
@@ -125,7 +136,10 @@ const osdLost = (settings: Settings, fault: FaultKind): Step[] => [
   { name: "peering", law: PEERING, ends: "restored" },
 ];
 
-/** @throws RangeError when too few hosts are left to report. */
+/**
+ * Returns the time from the fault until the monitors mark the OSD down.
+ * @throws RangeError if too few hosts are left to report it.
+ */
 function markedDown({ hosts, osds, heartbeat, grace, report, reporters }: Settings, fault: FaultKind): Law {
   if (reporters >= hosts) throw new RangeError(`reporters (${reporters}) must be fewer than hosts (${hosts})`);
   if (!isSilent(fault)) return fault === "stop" ? immediate() : REFUSED;
@@ -134,7 +148,10 @@ function markedDown({ hosts, osds, heartbeat, grace, report, reporters }: Settin
   return nthToEnd(reporters, new Array<Law>(hosts - 1).fill(byHost));
 }
 
-/** Pings are half a second and 0 to 9 tenths of the interval apart, and a fault is likelier to fall into a long pause. */
+/**
+ * Returns the time from a fault to the next ping. Pings are 0.5 s plus 0 to 9 tenths of the interval apart, and a fault
+ * is more likely to fall into a long gap (length bias).
+ */
 function nextPing(heartbeat: number): Law {
   const pauses = Array.from({ length: 10 }, (_, tenths) => 0.5 + (tenths * heartbeat) / 10);
   const total = pauses.reduce((sum, pause) => sum + pause, 0);

@@ -62,27 +62,35 @@ const rules: readonly SettingRule<Settings>[] = [
   ),
 ];
 
-/** Kubernetes as it comes: a kubelet renews its lease each 10 s, the controller looks each 5 s, containers are listed each second. */
+/**
+ * Kubernetes defaults: a kubelet renews its lease every 10 s, the node controller checks every 5 s, and containers are
+ * relisted every second.
+ */
 const [NODE_RENEWAL, NODE_LOOK, RELIST] = [10, 5, 1];
-/** The operator asks the primary for its status: until its connect timeout, or five times with a back-off where it is refused. */
+/**
+ * Time the operator spends requesting the primary's status: its connect timeout, or five attempts with backoff if the
+ * connection is refused.
+ */
 const [STATUS_SILENT, STATUS_REFUSED] = [2, 1.56];
-/** Three liveness probes, by which an isolated primary is stopped. */
+/** Duration of the three failed liveness probes after which an isolated primary is stopped. */
 const ISOLATED = 30;
-/** The checkpoint and fast shutdown of a switchover: assumed. */
+/** Time for the checkpoint and fast shutdown of a switchover. Assumed. */
 const SHUTDOWN = uniform({ from: 1, to: 3 });
-/** A new operator waits for its predecessor's leader lease to expire (--leader-lease-duration), looking every 2 s. */
+/** A new operator waits for its predecessor's leader lease to expire (--leader-lease-duration), polling every 2 s. */
 const OPERATOR_LEASE = uniform({ from: 15, to: 17 });
-/** Scheduling and starting a new operator pod: assumed. */
+/** Time to schedule and start a new operator pod. Assumed. */
 const OPERATOR_START = uniform({ from: 5, to: 30 });
 
 /**
- * CloudNativePG. The operator fails over when Kubernetes says that the primary's pod is not ready; it waits for no eviction. The replica it
- * names must then see the primary's lease unchanged for its whole duration, however old it is, unless the instance manager has lived to
- * release it. A deleted pod refuses new connections at once but waits for the open ones (smart shutdown), and no replica is promoted while
- * it still streams from that pod; a drain switches over first. Nothing fails over while the operator is down.
- * Left out: a status request on a connection that was still open, which hangs for 30 s.
- * Sources: CloudNativePG 1.30 docs (failover, instance manager), cluster_controller.go (evaluatePodReadinessGuards), replicas.go,
- * lease/runnable.go (tryTakeOver), client/remote/instance.go, postgres/instance.go (TryShuttingDownSmartFast), config/manager/manager.yaml.
+ * Failover model of CloudNativePG. The operator fails over when Kubernetes reports the primary's pod as not ready,
+ * without waiting for eviction. The chosen replica must then observe the primary's lease unchanged for its full
+ * duration, however old it is, unless the instance manager survived to release it. A deleted pod refuses new
+ * connections at once but waits for open ones (smart shutdown), and no replica is promoted while it still streams from
+ * that pod. A drain switches over first. Nothing fails over while the operator is down.
+ * Not modeled: a status request on a connection that was still open, which hangs for 30 s.
+ * Sources: CloudNativePG 1.30 docs (failover, instance manager), cluster_controller.go (evaluatePodReadinessGuards),
+ * replicas.go, lease/runnable.go (tryTakeOver), client/remote/instance.go, postgres/instance.go
+ * (TryShuttingDownSmartFast), config/manager/manager.yaml.
  */
 export const cloudNativePg = platform({
   name: "cloudnativepg",
@@ -136,7 +144,7 @@ function failOver(settings: Settings, fault: FaultKind, lasts: number | undefine
   const watched = fault === "databaseKill" ? 0 : leaseWatch(settings);
   const wait: Step = { name: "lease", law: deterministic({ value: watched }) };
   if (!isSilent(fault)) {
-    // The kubelet starts the container again, which is in time only under a failoverDelay.
+    // The kubelet restarts the container, which beats the failover only if `failoverDelay` is set.
     const exit: Step = { name: "exit", law: immediate(), ends: "detected" };
     return endingAfter(
       settings.restart,
@@ -145,22 +153,25 @@ function failOver(settings: Settings, fault: FaultKind, lasts: number | undefine
     );
   }
   if (!isolatesFirst(settings, fault)) return cutShort([decided, wait, promoted], { wait, after: lasts });
-  // The primary is stopped before the operator knows: back on the network, it is found down and replaced.
+  // The primary stops itself before the operator notices. When the network returns, it is found down and replaced.
   const isolated: Step = { name: "isolated", law: deterministic({ value: ISOLATED }), ends: "detected" };
   const rest: Step = { name: "not ready", law: inTurn([nodeGivenUp(settings, ISOLATED), wait.law]) };
   return cutShort([isolated, rest, promoted], { wait: rest, after: lasts });
 }
 
-/** Seconds for which the chosen replica watches the primary's lease before it takes it. */
+/** Returns how many seconds the chosen replica observes the primary's lease before acquiring it. */
 const leaseWatch = ({ lease, leaseRetry }: Settings): number => Math.ceil(lease / leaseRetry) * leaseRetry;
 
-/** True if the primary stops itself, by its isolation check, before the operator can know of the fault. */
+/** Returns whether the isolation check stops the primary before the operator can learn of the fault. */
 const isolatesFirst = (settings: Settings, fault: FaultKind): boolean =>
   (fault === "partition" || fault === "linkDown") &&
   settings.isolationCheck &&
   ISOLATED < nodeGivenUp(settings).inverseHazard(0);
 
-/** Time until an operator leads again. A single one on a lost node has to be evicted first; a standby only waits for the lease. */
+/**
+ * Returns the time until an operator is leader again. A single operator on a lost node must be evicted first. A standby
+ * only waits for the lease.
+ */
 function replaceOperator(settings: Settings, { hostLost, lasts }: Absence): Law | undefined {
   const { operators = 1, operatorToleration = 0, gracePeriod, restart } = settings;
   if (operators > 1) return OPERATOR_LEASE;
@@ -169,7 +180,10 @@ function replaceOperator(settings: Settings, { hostLost, lasts }: Absence): Law 
   return inTurn([...evicted, OPERATOR_START, OPERATOR_LEASE]);
 }
 
-/** Seconds from a new operator to the end of the step "not ready", which includes the lease if the primary isolated itself. */
+/**
+ * Returns the seconds from the start of a new operator to the end of the "not ready" step, including the lease if the
+ * primary isolated itself.
+ */
 function operatorWarmUp(settings: Settings, fault: FaultKind): number {
   const status = isSilent(fault) ? STATUS_SILENT : STATUS_REFUSED;
   return status + settings.failoverDelay + (isolatesFirst(settings, fault) ? leaseWatch(settings) : 0);
@@ -181,7 +195,7 @@ const promotion = (settings: Settings): Step => ({
   ends: "restored",
 });
 
-/** From the fault until the operator begins a failover. */
+/** Returns the step from the fault until the operator starts a failover. */
 function decision(settings: Settings, fault: FaultKind): Step {
   const law = isSilent(fault) && fault !== "freeze" ? nodeGivenUp(settings) : podGivenUp(settings, fault === "freeze");
   return { name: "not ready", law, ends: "detected" };
@@ -193,7 +207,10 @@ function podGivenUp({ probePeriod, probeTimeout, probeFailures, failoverDelay }:
   return uniform({ from, to: from + (hangs ? probePeriod : RELIST) });
 }
 
-/** Counted from `since` seconds after the fault. @throws RangeError when a node's lease would run out between two renewals. */
+/**
+ * Returns the time until the operator treats the node as lost, counted from `since` seconds after the fault.
+ * @throws RangeError if a node's lease would expire between two renewals.
+ */
 function nodeGivenUp({ gracePeriod, failoverDelay }: Settings, since = 0): Law {
   if (!(gracePeriod > NODE_RENEWAL))
     throw new RangeError(`gracePeriod (${gracePeriod} s) must exceed the ${NODE_RENEWAL} s between a node's renewals`);

@@ -30,17 +30,18 @@ const settings = block({
 });
 type Settings = z.output<typeof settings>;
 
-/** A store looks every 0.1 s for support that has run out. */
+/** A store checks for expired support every 0.1 s. */
 const WITHDRAWAL = uniform({ from: 0, to: 0.1 });
-/** RaftElectionTimeoutTicks: the least wait after a campaign that failed. */
+/** `RaftElectionTimeoutTicks`: the minimum wait after a failed campaign. */
 const ELECTION_TICKS = 4;
 
 /**
- * One range of CockroachDB, whose leaseholder is lost; the last of a node's many ranges is back near the longest of these times. A lease
- * has to run out whatever the fault, but a node that is stopped hands its leases over. The nodes that take the SQL are the clients here:
- * what they sent to a silent node waits until the heartbeat of that connection fails.
- * Sources: cockroachdb/cockroach pkg/base/config.go (the timelines at defaultRangeLeaseDuration), pkg/raft/raft.go (tickElection,
- * deFortify).
+ * Failover model of one CockroachDB range that loses its leaseholder. The last of a node's many ranges recovers near
+ * the maximum of this distribution. The lease must expire whatever the fault, except that a node shutting down
+ * gracefully transfers its leases. The clients here are the SQL gateway nodes: their requests to an unresponsive node
+ * block until that connection's heartbeat fails.
+ * Sources: cockroachdb/cockroach pkg/base/config.go (the timelines at defaultRangeLeaseDuration), pkg/raft/raft.go
+ * (tickElection, deFortify).
  */
 export const cockroachdb = platform({
   name: "cockroachdb",
@@ -68,15 +69,19 @@ export const cockroachdb = platform({
   },
 });
 
-/** Nobody campaigns while it supports the leader's store. @throws RangeError when support would run out between two heartbeats. */
+/**
+ * Builds the incident for leader leases, where no follower campaigns while it supports the leader's store.
+ * @throws RangeError if support would expire between two heartbeats.
+ */
 function leaderLeaseLost({ heartbeat, support }: Settings, raft: RaftRules): Model {
   if (!(support > heartbeat)) throw new RangeError(`support (${support} s) must exceed heartbeat (${heartbeat} s)`);
   return delayed(sumOf(uniform({ from: support - heartbeat, to: support }), WITHDRAWAL), raftIncident(raft, false));
 }
 
 /**
- * The node's liveness was renewed at half its duration, and only a Raft leader can acquire the lease. An active range elects one while
- * the lease runs out. A quiesced range has no election timer running, and campaigns only once the lease has ended (pull request 65195).
+ * Builds the incident for epoch leases. Node liveness is renewed at half its duration, and only a Raft leader can
+ * acquire the lease. An active range elects a leader while the lease runs out. A quiesced range has no election timer
+ * running and campaigns only after the lease has expired (pull request 65195).
  */
 function epochLeaseLost({ replicas, tick, leaseDuration, roundTrip, quiesced }: Settings): Model {
   const leaseLeft = uniform({ from: leaseDuration / 2, to: leaseDuration });
@@ -95,8 +100,9 @@ function epochLeaseLost({ replicas, tick, leaseDuration, roundTrip, quiesced }: 
 }
 
 /**
- * From the end of support on, a follower waits only for the random part of its timeout. The winner commits an entry, and then its lease.
- * @throws RangeError when no vote would be back before the next campaign.
+ * Returns CockroachDB's Raft parameters. Once support has expired, a follower waits only for the jitter of its election
+ * timeout. The winner commits an entry and then its lease.
+ * @throws RangeError if no vote would arrive before the next campaign.
  */
 function rulesOf({ replicas, tick, jitterTicks, roundTrip }: Settings): RaftRules {
   if (!(roundTrip < 2 * tick))

@@ -41,20 +41,23 @@ const rules: readonly SettingRule<Settings>[] = [
 /** hashicorp/raft DefaultConfig: HeartbeatTimeout and ElectionTimeout 1000 ms, LeaderLeaseTimeout 500 ms. */
 const TIMEOUT = 1;
 const LEASE = 0.5;
-/** How old the leader's last heartbeat is, on average and in timeouts: there is one every U(0.1, 0.2) of them (replication.go). */
+/** Mean age of the leader's last heartbeat, in timeouts. Heartbeats are U(0.1, 0.2) timeouts apart (replication.go). */
 const HEARD = 7 / 90;
-/** Nothing of it goes by ticks: this many of them make a timeout, fine enough to tell candidates apart. */
+/**
+ * hashicorp/raft has no ticks. The model divides a timeout into this many, which is fine enough to tell candidates
+ * apart.
+ */
 const TICKS = 200;
 
 /**
- * Consul's servers, whose leader is lost (hashicorp/raft). A follower's timer is drawn from T to 2T again and again,
- * and when it ends with no word from the leader for T it campaigns: T to 3T after the last heartbeat. A voter that still knows a
- * leader, that is whose own timer has not ended, refuses. With pre-vote the refused one keeps its term, and whoever makes up the
- * majority of those who know no leader wins at once. Without it the term of the first has moved on: it mostly fails, and who of the
- * candidates is the first to try again, T to 2T later, wins. A server that is stopped (SIGTERM) hands nothing over, unless told to
- * leave.
- * Sources: hashicorp/raft 1.7 config.go, raft.go (runFollower, runCandidate, requestVote, requestPreVote); Consul raft_multiplier,
- * leave_on_terminate, agent/consul/server.go (Leave, Shutdown).
+ * Failover model of Consul servers that lose their leader (hashicorp/raft). A follower repeatedly draws a timer from T
+ * to 2T, and campaigns when it fires with no leader contact for T: that is T to 3T after the last heartbeat. A voter
+ * that still knows a leader (its own timer has not fired) rejects the request. With pre-vote, a rejected candidate
+ * keeps its term, and the server that completes a leaderless majority wins at once. Without pre-vote, the first
+ * candidate has advanced its term and usually fails, and the first candidate to retry, T to 2T later, wins. A server
+ * stopped with SIGTERM transfers leadership only if it is configured to leave.
+ * Sources: hashicorp/raft 1.7 config.go, raft.go (runFollower, runCandidate, requestVote, requestPreVote); Consul
+ * raft_multiplier, leave_on_terminate, agent/consul/server.go (Leave, Shutdown).
  */
 export const consul = platform({
   name: "consul",
@@ -77,13 +80,14 @@ export const consul = platform({
 });
 
 /**
- * From the fault until Consul ends the sessions of a node that its gossip takes for failed, and `then` seconds more: 7 to 10 s in patroni
- * issue 522, some 14 s in issue 2868, where it was a server of Consul too. Undefined where its agent still answers.
+ * Returns the time from the fault until Consul invalidates the sessions of a node that gossip has marked failed, plus
+ * `extra` seconds, or undefined if the node's agent still responds. Observed: 7 to 10 s in patroni issue 522, and about
+ * 14 s in issue 2868, where the node was also a Consul server.
  */
 export const nodeSessionsEnd = (fault: FaultKind, then = 0): Law | undefined =>
   fault === "hostLoss" || isCutOff(fault) ? uniform({ from: 7 + then, to: 14 + then }) : undefined;
 
-/** The rules of hashicorp/raft, whoever runs it. */
+/** Returns the Raft parameters of hashicorp/raft, for any platform that embeds it. */
 export function hashicorpRaft({
   servers,
   raftMultiplier,
@@ -110,8 +114,9 @@ export function hashicorpRaft({
 }
 
 /**
- * The density of when a follower campaigns after its last heartbeat, in timeouts: a timer of U(1, 2) that runs anew and anew still has
- * a time R with density P(U > r)/E[U]; if R ≥ 1 that is it, else R + U.
+ * Returns the density of the time from a follower's last heartbeat to its campaign, in timeouts. A U(1, 2) timer that
+ * keeps restarting has a residual time R with density P(U > r)/E[U]. The campaign starts at R if R ≥ 1, and otherwise
+ * at R + U.
  */
 function campaignDensity(time: number): number {
   return time < 2 ? (2 / 3) * (2 - time) + (2 / 3) * (time - 1) : (2 / 3) * (3 - time);

@@ -20,10 +20,10 @@ const settings = block({
 });
 type Settings = z.output<typeof settings>;
 
-/** PROCESSOR_COUNT_MAX: the largest ring. */
+/** Maximum size of a Corosync ring (`PROCESSOR_COUNT_MAX`). */
 export const MAX_RING_NODES = 384;
 
-/** Refuses more nodes than a Corosync ring holds, for any platform that runs on one. */
+/** Returns a rule that rejects more nodes than a Corosync ring can hold, for any platform that runs on one. */
 export const ringSizeRule = <Ring extends { nodes: number }>(): SettingRule<Ring> =>
   rulesFrom<Ring>("Corosync 3.1, include/corosync/totem/totem.h: PROCESSOR_COUNT_MAX").refusesNumber(
     "nodes",
@@ -34,7 +34,7 @@ export const ringSizeRule = <Ring extends { nodes: number }>(): SettingRule<Ring
 const { refusesTime, usesTime } = rulesFrom<Settings>(
   "Corosync 3.1, exec/totemconfig.c: totem_volatile_config_read, totem_volatile_config_validate",
 );
-/** Three ticks of a kernel of 100 Hz: no timeout may be shorter. */
+/** The shortest timeout that Corosync accepts: three ticks of a 100 Hz kernel. */
 const MINIMUM = 0.03;
 
 const milliseconds = (setting: keyof Settings, key: string): SettingRule<Settings> =>
@@ -58,7 +58,7 @@ const rules: readonly SettingRule<Settings>[] = [
   refusesTime("join", mostJoin, "join may not be more than consensus, 1.2 times the effective token unless told"),
 ];
 
-/** In milliseconds, as it is cut to them: token ÷ (retransmits + 0.2) ≥ 30. */
+/** Raises `token` until effective token ÷ (retransmits + 0.2) ≥ 30 ms. Corosync truncates to whole milliseconds. */
 function leastToken(token: number, { nodes, retransmits, tokenCoefficient }: Settings): number {
   const least = Math.ceil(MINIMUM * 1000 * (retransmits + 0.2) - 1e-9) / 1000;
   return Math.max(token, least - Math.max(0, nodes - 2) * tokenCoefficient);
@@ -69,19 +69,23 @@ function mostJoin(join: number, settings: Settings): number {
   return Math.min(join, Math.floor(1200 * effectiveToken(settings) + 1e-6) / 1000);
 }
 
-/** exec/totemconfig.c takes this off the hold time: a tick of a 100 Hz kernel. */
+/** One tick of a 100 Hz kernel, which exec/totemconfig.c subtracts from the hold time. */
 const KERNEL_TICK = 0.01;
-/** Committing and recovering the new ring: measured, 4 ms with a round trip below a millisecond. */
+/** Duration of the commit and recovery phases of a new ring. Measured at 4 ms with a sub-millisecond round trip. */
 const RECOVERY = 0.004;
 const recovery = deterministic({ value: RECOVERY });
-/** The share of memberships that need a second join message: seen in 6 of 65 with two survivors, 0 of 30 with one. */
+/**
+ * Fraction of membership changes that need a second join message. Observed in 6 of 65 with two survivors and 0 of 30
+ * with one.
+ */
 const JOIN_AGAIN = 0.1;
 
 /**
- * Corosync's ring. The token of an idle ring rests with its representative up to the hold time, then goes round;
- * whoever waits for it longer than the token timeout forms a new ring, and one that does not join is given up after
- * the consensus timeout. A killed process and a silent host look the same: knet's own pings do not hasten it. A node
- * that stops says that it leaves, and a new ring forms at once.
+ * Membership model of Corosync's Totem ring. On an idle ring, the representative holds the token for up to the hold
+ * time before passing it on. A node that waits longer than the token timeout starts forming a new ring, and a node that
+ * does not join is declared failed after the consensus timeout. A killed process and an unresponsive host look the
+ * same, and knet's own pings do not speed up detection. A node that shuts down gracefully announces its leave, and a
+ * new ring forms at once.
  * Sources: corosync.conf(5), exec/totemconfig.c (defaults), exec/totemsrp.c (gather, consensus).
  */
 export const corosync = platform({
@@ -90,7 +94,7 @@ export const corosync = platform({
   settings,
   rules,
   faults: ["kill", "stop", "hostLoss", "partition", "linkDown", "freeze"],
-  // Even one that is lost is back in the ring, until the others have given it up.
+  // A node can rejoin the ring even after the token is lost, until the others declare it failed.
   returns: (settings) => (noticed) => rejoined(settings, noticed),
   disk: () => anyDisk({ does: "the token needs no disk, so the node stays a member" }),
   told: () => ({
@@ -105,15 +109,16 @@ export const corosync = platform({
 });
 
 /**
- * From the end of a fault to the ring with all its members. While the token is only late, whoever had it last sends it again; once
- * it is lost, all ask one another to join until everybody has, or the consensus timeout gives up who has not (memb_join_process).
+ * Returns the time from the end of a fault until the ring has all its members again. While the token is only late, its
+ * last holder retransmits it. Once it is lost, nodes exchange join messages until all have joined or the consensus
+ * timeout excludes the rest (memb_join_process).
  */
 function rejoined(settings: Settings, lost: boolean): Law {
   if (lost) return uniform({ from: RECOVERY, to: settings.join + RECOVERY });
   return uniform({ from: 0, to: effectiveToken(settings) / (settings.retransmits + 0.2) });
 }
 
-/** From the loss of a node to the membership of those that are left. */
+/** Returns the steps from the loss of a node until the survivors have formed a new Corosync membership. */
 export function newMembership(settings: Settings): readonly Step[] {
   const token = effectiveToken(settings);
   const hold = holdTime(settings);
@@ -130,12 +135,12 @@ export function newMembership(settings: Settings): readonly Step[] {
   ];
 }
 
-/** The token timeout in force, in seconds: the coefficient counts from the third node on. */
+/** Returns the effective token timeout in seconds. The token coefficient applies from the third node on. */
 function effectiveToken({ nodes, token, tokenCoefficient }: Settings): number {
   return token + Math.max(0, nodes - 2) * tokenCoefficient;
 }
 
-/** How long the representative holds the token of an idle ring, in seconds: 0.8 of the retransmit timeout. */
+/** Returns how many seconds the representative holds the token of an idle ring: 0.8 of the retransmit timeout. */
 function holdTime(settings: Settings): number {
   return Math.max(0, (0.8 * effectiveToken(settings)) / (settings.retransmits + 0.2) - KERNEL_TICK);
 }

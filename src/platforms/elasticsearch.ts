@@ -26,18 +26,23 @@ type Settings = z.output<typeof settings>;
 
 const { refusesTime } = rulesFrom<Settings>("Elasticsearch 8.16 and later, LeaderChecker.java");
 
-/** The votes, and the work of a new master on its first state. Fitted to OpenSearch 3.5.0 on a loaded machine. */
+/** Voting plus the new master's work on its first cluster state. Fitted to OpenSearch 3.5.0 on a loaded machine. */
 const ELECTION: Step = { name: "election", law: uniform({ from: 0.3, to: 1.7 }) };
-/** How often a new master has a second state to publish before it finds the old one faulty. Fitted: one of 8 trials of OpenSearch 3.5.0. */
+/**
+ * Probability that a new master has a second cluster state to publish before it marks the old master faulty. Fitted: 1
+ * of 8 trials of OpenSearch 3.5.0.
+ */
 const SECOND_STATE = 1 / 8;
 
 /**
- * Writes to a shard of Elasticsearch or OpenSearch, whose primary is lost. A replica is promoted when the master has removed the node: at
- * once where its connection closes, as after a kill or a stop, which hands nothing over; else when all checks have timed out. A silent master
- * costs that twice: the others give it up and elect, and the new master checks it anew. That one publishes one cluster state at a time, each
- * of which waits for the silent node until the publish timeout, so that shorter checks alone gain little. A node that is back before it is
- * found faulty keeps its shards.
- * Sources: Elasticsearch LeaderChecker.java, Publication.java, issue 42983, pull requests 60032 and 84200; logs of OpenSearch 3.5.0.
+ * Failover model of writes to an Elasticsearch or OpenSearch shard that loses its primary. A replica is promoted once
+ * the master has removed the node. That is immediate if the connection closes, as after a kill or a stop (which hands
+ * nothing over), and otherwise follows when all checks have timed out. An unresponsive master costs that time twice:
+ * the other nodes time it out and hold an election, and the new master checks it again. The new master publishes one
+ * cluster state at a time, and each waits for the unresponsive node until the publish timeout, so shorter checks alone
+ * gain little. A node that returns before it is marked faulty keeps its shards.
+ * Sources: Elasticsearch LeaderChecker.java, Publication.java, issue 42983, pull requests 60032 and 84200; logs of
+ * OpenSearch 3.5.0.
  */
 export const elasticsearch = platform({
   name: "elasticsearch",
@@ -78,7 +83,7 @@ function untilRemoved(settings: Settings, fault: FaultKind, lasts: number): Step
   if (!isSilent(fault)) return [{ name: "disconnected", law: immediate(), ends: "detected" }, ...election];
 
   const checks = checksFailed({ every: checkInterval, misses: checkRetries, timeout: checkTimeout });
-  // From here on seconds count from the first check that gets no answer. The host of a frozen process keeps its connections open.
+  // The times below count from the first unanswered check. The host of a frozen process keeps its connections open.
   const closed = fault === "freeze" ? Number.POSITIVE_INFINITY : tcpTimeout;
   const givenUp: Step[] = [
     { name: "next check", law: uniform({ from: 0, to: checkInterval }) },

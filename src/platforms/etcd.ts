@@ -48,11 +48,11 @@ function wholeTicks(election: number, { heartbeat }: Settings): number {
 }
 
 /**
- * Raft as etcd runs it (raft/raft.go: tickElection, pastElectionTimeout, Step, stepLeader). Time is counted in ticks
- * of the heartbeat interval, each member with a phase of its own; a broken connection is not used for detection, so a
- * kill, a freeze and a partition look alike to the followers. Their timers were reset just before the fault: the leader
- * was appending. With an idle leader it all comes up to one heartbeat sooner. Split votes are a second mode, from
- * 2 × the election timeout − a heartbeat on.
+ * Failover model of etcd's Raft (raft/raft.go: tickElection, pastElectionTimeout, Step, stepLeader). Time advances in
+ * ticks of the heartbeat interval, and each member has its own phase. Broken connections are not used for detection, so
+ * a kill, a freeze and a partition look the same to the followers. The leader is assumed to be appending entries, so
+ * election timers were reset just before the fault. With an idle leader, everything happens up to one heartbeat sooner.
+ * Split votes form a second mode of the distribution, starting at 2 × the election timeout − one heartbeat.
  */
 export const etcd = platform({
   name: "etcd",
@@ -81,7 +81,10 @@ export const etcd = platform({
   },
 });
 
-/** @throws RangeError when fewer than three members leave nobody to elect, or the timeout is shorter than a tick. */
+/**
+ * Returns etcd's Raft parameters.
+ * @throws RangeError if there are fewer than three members, or the election timeout is shorter than a tick.
+ */
 function rulesOf({ members, heartbeat, election, preVote, roundTrip }: Settings): RaftRules {
   const ticks = Math.floor(election / heartbeat + 1e-9);
   if (!(ticks >= 1)) throw new RangeError(`an election timeout of ${election} s is shorter than a tick`);
@@ -94,7 +97,8 @@ function rulesOf({ members, heartbeat, election, preVote, roundTrip }: Settings)
     ...createFixedTimings(heartbeat, roundTrip),
     first: evenTicks(ticks, ticks),
     again: evenTicks(ticks, ticks),
-    // It asks every E ticks whether a majority was heard since: it was before the fault, at the second time no more.
+    // CheckQuorum runs once per election timeout. The first check still sees a majority from before the fault, and the
+    // second fails.
     stepsDown: evenTicks(ticks + 1, ticks),
   };
 }

@@ -19,7 +19,9 @@ type Settings = z.output<typeof settings>;
 
 const { refusesTime } = rulesFrom<Settings>("Galera 3 and 4, gcomm/src/evs_proto.cpp (check_range), defaults.cpp");
 
-/** A share of a time, as a length in whole milliseconds that a person would write; what lies below it fits as it is. */
+/**
+ * Caps `value` at `whole / divisor`, rounded down to whole milliseconds. A value within the cap is returned unchanged.
+ */
 const atMostShare = (value: number, whole: number, parts: number): number =>
   value <= whole / parts + 1e-9 ? value : Math.floor((whole / parts) * 1000 + 1e-6) / 1000;
 
@@ -39,16 +41,17 @@ const rules: readonly SettingRule<Settings>[] = [
   ),
 ];
 
-/** Agreeing on the new view among those that are left, when one has said that it leaves: assumed. */
+/** Time for the remaining nodes to agree on a new view after a node announces that it is leaving. Assumed. */
 const NEW_VIEW = uniform({ from: 0.05, to: 0.3 });
 
 /**
- * Galera: every node serves, and while one is silent none can commit. It is suspected a timeout after its last
- * keepalive, at the next check of the first of the others. They gather then, but those whose own check comes later say that they suspect
- * it too only with the next join message they repeat; with that all agree, a view without it is installed, and commits go on. A killed
- * process is found no sooner than a silent one. A node that stops says so.
- * Source: Galera 26.4 gcomm/src/evs_proto.cpp (check_inactive, shift_to, handle_retrans_timer); parameters, recovery and WAN replication of
- * the documentation.
+ * Failover model of Galera. Every node serves, and none can commit while one is unresponsive. That node is suspected at
+ * the first inactivity check on any other node after the suspect timeout, counted from its last keepalive. The others
+ * enter the gather state, but those whose own check comes later report their suspicion only with their next
+ * retransmitted join message. All then agree, a view without the node is installed, and commits resume. A killed
+ * process is detected no sooner than an unresponsive one. A node that shuts down gracefully announces it.
+ * Sources: Galera 26.4 gcomm/src/evs_proto.cpp (check_inactive, shift_to, handle_retrans_timer); parameters, recovery
+ * and WAN replication in the documentation.
  */
 export const galera = platform({
   name: "galera",
@@ -68,7 +71,10 @@ export const galera = platform({
 
 const left: Step = { name: "new view", law: NEW_VIEW, ends: "both" };
 
-/** @throws RangeError when a node would be suspected between two of its keepalives. */
+/**
+ * Returns the steps from a node going silent to the new view.
+ * @throws RangeError if a node would be suspected between two of its keepalives.
+ */
 function silence({ keepalive, suspect, check, joinRetrans }: Settings): readonly Step[] {
   if (!(suspect > keepalive)) {
     throw new RangeError(`suspect after ${suspect} s ends between keepalives ${keepalive} s apart`);

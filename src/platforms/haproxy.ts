@@ -23,7 +23,7 @@ type Settings = z.output<typeof settings>;
 const { refusesTime, usesTime } = rulesFrom<Settings>(
   "HAProxy 2.0 and later, src/tools.c: parse_time_err (up to the millisecond, at most 2147483647 ms)",
 );
-/** The largest timer, in seconds. */
+/** The longest timer that HAProxy supports, in seconds. */
 const LONGEST = 2147483.647;
 const TIMES = ["inter", "fastinter", "timeoutConnect", "timeoutCheck"] as const;
 
@@ -33,11 +33,11 @@ const rules: readonly SettingRule<Settings>[] = TIMES.flatMap((setting) => [
 ]);
 
 /**
- * HAProxy's health check: a server is down after `fall` failed checks in a row, and from then on requests go to the
- * others. A refused check fails at once, a silent one at its timeout; the kernel of a frozen process still accepts
- * connections, so that a check which only connects never fails.
- * Sources: doc/configuration.txt (inter, fastinter, fall, timeout check), src/check.c (the task is armed again
- * `inter` after the end of a check).
+ * Failover model of HAProxy's health checks. A server is marked down after `fall` consecutive failed checks, and
+ * requests then go to the other servers. A refused check fails at once, and an unanswered one at its timeout. The
+ * kernel still accepts connections for a frozen process, so a connect-only check never fails.
+ * Sources: doc/configuration.txt (inter, fastinter, fall, timeout check), src/check.c (the task is rearmed `inter`
+ * after the end of a check).
  */
 export const haproxy = platform({
   name: "haproxy",
@@ -62,7 +62,7 @@ export const haproxy = platform({
   },
 });
 
-/** Seconds a check takes to fail; undefined when it passes. */
+/** Returns how many seconds a check takes to fail, or undefined if it passes. */
 function failedCheck(settings: Settings, fault: FaultKind): number | undefined {
   const { inter, asks, timeoutConnect, timeoutCheck } = settings;
   if (settings.check === false) return undefined;

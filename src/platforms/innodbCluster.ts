@@ -28,18 +28,23 @@ const rules: readonly SettingRule<Settings>[] = [
   usesTime("expel", atMost(3600), "group_replication_member_expel_timeout is an hour at most"),
 ];
 
-/** From the expulsion to the view without the member: a second, measured with MySQL 9.5.0. */
+/** Time from the expulsion to a view without the member: one second, measured with MySQL 9.5.0. */
 const VIEW = 1;
-/** gcs_xcom_control_interface.cc: the thread that expels sleeps so long between two looks, the first of which is at the suspicion. */
+/**
+ * How long the expelling thread sleeps between two scans. The first scan is at the time of the suspicion
+ * (gcs_xcom_control_interface.cc).
+ */
 const SUSPICION_PERIOD = 15;
-/** Electing the primary and applying what was received: assumed, for a secondary that keeps up. */
+/** Time to elect the primary and apply the received transactions. Assumed, for a secondary that keeps up. */
 const ELECTION = uniform({ from: 0.1, to: 1 });
 
 /**
- * MySQL InnoDB Cluster (Group Replication, single primary). A silent member is unreachable after 5 s and expelled at the
- * first look after the expel timeout, of which there is one every 15 s; then the others elect a primary. A killed server is
- * silent like a lost one. One that stops leaves the group in good order, and the primary is elected at once.
- * Source: MySQL reference manual, group-replication-responses-failure-expel; WL#13773; Gcs_suspicions_manager of MySQL 8.0 to 9.5.
+ * Failover model of MySQL InnoDB Cluster (Group Replication, single primary). An unresponsive member is unreachable
+ * after 5 s and is expelled at the first scan (every 15 s) after the expel timeout. The others then elect a primary. A
+ * killed server looks the same as a lost host. A server that shuts down gracefully leaves the group, and a primary is
+ * elected at once.
+ * Sources: MySQL reference manual, group-replication-responses-failure-expel; WL#13773; Gcs_suspicions_manager of MySQL
+ * 8.0 to 9.5.
  */
 export const innodbCluster = platform({
   name: "innodb-cluster",

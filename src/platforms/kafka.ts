@@ -46,18 +46,19 @@ const rules: readonly SettingRule<Settings>[] = [
   milliseconds("electionTimeout", "controller.quorum.election.timeout.ms"),
 ];
 
-/** A fetch that finds nothing new is answered after this long (assumed: the default of fetch.max.wait.ms). */
+/** Time after which a fetch with no new data is answered. Assumed to be the default of fetch.max.wait.ms. */
 const FETCH_WAIT = 0.5;
-/** Nothing of it goes by ticks: this many of them make a fetch timeout. */
+/** KRaft has no ticks. The model divides a fetch timeout into this many. */
 const TICKS = 1000;
 
 /**
- * Kafka without ZooKeeper. A broker is fenced when its controller has had no heartbeat for a session, and its partitions
- * are led elsewhere at once; a closed connection tells the controller nothing. Version 4 looks for such brokers every eighth of a
- * session. A lost controller is missed by the others when their fetches stay unanswered. In version 3 a candidate's later epoch makes
- * every voter forget the old leader; in version 4 it asks before (pre-vote), and who still has a leader refuses.
- * Sources: KRaftConfigs, QuorumConfig, QuorumController (maybeFenceStaleBrokerPeriodNs), raft FollowerState, ProspectiveState and
- * CandidateState of apache/kafka.
+ * Failover model of Kafka in KRaft mode (without ZooKeeper). A broker is fenced when the controller has had no
+ * heartbeat for a session timeout, and its partitions get new leaders at once. A closed connection tells the controller
+ * nothing. Version 4 scans for stale brokers every eighth of a session. The other controllers detect a lost one when
+ * their fetches go unanswered. In version 3, a candidate's higher epoch makes every voter forget the old leader.
+ * Version 4 uses pre-vote, which a voter that still has a leader rejects.
+ * Sources: KRaftConfigs, QuorumConfig, QuorumController (maybeFenceStaleBrokerPeriodNs), raft FollowerState,
+ * ProspectiveState and CandidateState of apache/kafka.
  */
 export const kafka = platform({
   name: "kafka",
@@ -108,7 +109,10 @@ export const kafka = platform({
   },
 });
 
-/** @throws RangeError when a session is not longer than a heartbeat. */
+/**
+ * Returns the steps from the loss of a broker until its partitions have new leaders.
+ * @throws RangeError if the session timeout is not longer than the heartbeat interval.
+ */
 function brokerLost(settings: Settings, fault: FaultKind): readonly Step[] {
   const { version, brokerHeartbeat, brokerSession, roundTrip } = settings;
   const moved: Step[] =
@@ -135,7 +139,7 @@ function rulesOf({ version, controllers, fetchTimeout, electionTimeout, roundTri
     ...createFixedTimings(tick, roundTrip),
     first: evenTicks(ticks(fetchTimeout - wait) + 1, ticks(wait)),
     again: evenTicks(ticks(electionTimeout), ticks(electionTimeout)),
-    // LeaderState: one and a half fetch timeouts without fetches from a majority.
+    // The leader resigns after 1.5 fetch timeouts without fetches from a majority (LeaderState).
     stepsDown: evenTicks(ticks(1.5 * fetchTimeout), 1),
   };
 }

@@ -25,10 +25,10 @@ type Settings = z.output<typeof settings>;
 const { usesTime, usesNumber } = rulesFrom<Settings>(
   "keepalived 2.0 and later, vrrp_parser.c (vrrp_adv_handler, vrrp_down_timer_adverts_handler), vrrp.c (vrrp_complete_instance)",
 );
-/** A packet of version 3 has twelve bits for hundredths of a second. */
+/** The longest interval in VRRPv3, whose packets hold it as 12 bits of centiseconds. */
 const MOST_IN_V3 = 40.95;
 
-/** What keepalived cannot read it ignores: the default stays. */
+/** keepalived ignores an invalid value and keeps the default. */
 const rules: readonly SettingRule<Settings>[] = [
   usesTime(
     "advert",
@@ -54,10 +54,11 @@ function hundredths(advert: number, { version }: Settings): number {
 }
 
 /**
- * Keepalived's VRRP. A backup waits `missed` advertisement intervals and its skew from the last advertisement it
- * heard; a master that stops in good order says so (priority 0), and the backup waits its skew alone. A killed
- * daemon leaves its address on its host: for a while both hold it. Where its parent process is killed first, the child
- * is told to end by its kernel (PR_SET_PDEATHSIG) and sometimes says so before it is killed too.
+ * Failover model of keepalived's VRRP. A backup waits for `missed` advertisement intervals plus its skew time after the
+ * last advertisement. A master that shuts down gracefully advertises priority 0, and the backup then waits only for the
+ * skew time. A killed daemon leaves the virtual IP on its host, so both hold it for a while. If the parent process is
+ * killed first, the kernel signals the child (PR_SET_PDEATHSIG), which sometimes advertises priority 0 before it is
+ * killed too.
  * Sources: keepalived include/vrrp.h (VRRP_MS_DOWN_TIMER, VRRP_TIMER_SKEW), keepalived.conf(5), RFC 3768, RFC 5798.
  */
 export const keepalived = platform({
@@ -85,7 +86,7 @@ export const keepalived = platform({
     oldLeader:
       "takes the address back if its priority is higher, which breaks connections once more (not with nopreempt)",
   }),
-  // A master whose link was down comes back as a backup, and the other's timer has been running for longer.
+  // A master whose link was down comes back as a backup, and the other node's timer has been running for longer.
   returns: (_, fault) => (fault === "linkDown" ? () => undefined : inTime),
   incident(settings, fault) {
     const { advert, missed } = settings;
@@ -104,7 +105,7 @@ export const keepalived = platform({
   },
 });
 
-/** The service beside keepalived is dead or hangs, and a track script finds that. */
+/** Returns the steps in which a track script detects that the monitored service is dead or hung. */
 function scriptFails(
   { scriptInterval: every, scriptFall: misses, scriptTimeout = every }: Settings,
   hangs: boolean,
@@ -116,10 +117,16 @@ function scriptFails(
   ];
 }
 
-/** How often the child won the race of its farewell against its own end: 12 of 70 measured, with one script that killed both. */
+/**
+ * Probability that the child advertises priority 0 before it is killed: 12 of 70 trials, with one script killing both
+ * processes.
+ */
 const FAREWELL = 12 / 70;
 
-/** The farewell or, without it, the advertisements missed; then the skew. */
+/**
+ * Returns the steps after the parent is killed: the missed advertisements, unless the child advertised priority 0, and
+ * then the skew time.
+ */
 function race(skew: number, silence: number, advert: number): readonly Step[] {
   return [
     { name: "silence", law: uniform({ from: silence, to: silence + advert }), chance: 1 - FAREWELL },
@@ -127,7 +134,10 @@ function race(skew: number, silence: number, advert: number): readonly Step[] {
   ];
 }
 
-/** Seconds by which a backup waits longer, the lower its priority: parts of a second in v2, of the interval in v3. */
+/**
+ * Returns VRRP's Skew_Time in seconds, which grows as priority falls. It is a fraction of a second in v2 and of the
+ * advertisement interval in v3.
+ */
 function skewOf({ version, advert, backupPriority }: Settings): number {
   return ((256 - backupPriority) / 256) * (version === 2 ? 1 : advert);
 }

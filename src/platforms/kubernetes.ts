@@ -45,10 +45,10 @@ const controller = rulesFrom<Settings>(
   "Kubernetes 1.6 and later, attach_detach_controller.go: ReconcilerMaxWaitForUnmountDuration",
 );
 
-/** A fraction of a second is not rounded to 0, which would mean the default. */
+/** Rounds to whole seconds, but never down to 0, which would select the default. */
 const wholeSeconds = (seconds: number): number => (seconds === 0 ? 0 : Math.max(1, rounded(1)(seconds)));
 
-/** The kube-controller-manager checks none of its node-monitor durations. */
+/** The kube-controller-manager does not validate its node-monitor durations. */
 const rules: readonly SettingRule<Settings>[] = [
   kubelet.refusesTime(
     "leaseRenewal",
@@ -65,35 +65,41 @@ const rules: readonly SettingRule<Settings>[] = [
   controller.refusesTime("detach", only(360), "the 6 min until a volume is detached by force are fixed"),
 ];
 
-/** The kubelet lists its containers every second (plegRelistPeriod). */
+/** The kubelet relists its containers every second (plegRelistPeriod). */
 const RELIST = uniform({ from: 0, to: 1 });
-/** A standby kube-controller-manager takes the leader lease 15 s after the last renewal that it saw, looking every 2 s. */
+/**
+ * A standby kube-controller-manager acquires the leader lease 15 s after the last renewal it observed, polling every 2
+ * s.
+ */
 const CONTROLLER_LEASE = uniform({ from: 13, to: 17 });
-/** It looks for disk pressure every 10 s. */
+/** The kubelet checks for disk pressure every 10 s. */
 const DISK_LOOK = uniform({ from: 0, to: 10 });
 
 /**
- * podgc.gc_controller.go: gcCheckPeriod 20 s, at which pods are deleted whose node is out of service or gone, for 40 s (quarantineTime).
+ * Every 20 s (gcCheckPeriod), pod GC deletes pods whose node is out of service or has been gone for 40 s
+ * (quarantineTime). See podgc.gc_controller.go.
  */
 const POD_GC = uniform({ from: 0, to: 20 });
 const QUARANTINE = deterministic({ value: 40 });
 /**
- * Longhorn, with "pod deletion policy when node is down": a volume is attached anew at doubled intervals, so that pods were up 2 min to
- * 3 min 20 s after a loss that was seen at 37 s (toleration 0 s; longhorn issues 2178 and 4225).
+ * Time to reattach a Longhorn volume under "pod deletion policy when node is down". Attach retries back off
+ * exponentially, so pods were up 2 min to 3 min 20 s after a loss that was detected at 37 s (toleration 0 s; longhorn
+ * issues 2178 and 4225).
  */
 const ATTACHED_ANEW = uniform({ from: 45, to: 105 });
 
 /**
- * A pod of Kubernetes. A dead process is restarted by its kubelet in place, a frozen one after its liveness probe and its
- * termination grace. A lost node is not ready a grace period after its last lease renewal, at the controller's next look; its pods
- * are evicted after their toleration and made anew elsewhere. But nobody is left there to end them: they stay Terminating. So a
- * StatefulSet makes no new one, and a volume stays wanted where it is, until the pod or the node is deleted; 6 min later it is
- * detached by force, or at once where the node is tainted as out of service. The back-off of a pod that crashes again and again is
- * left out.
- * Sources: Kubernetes documentation (nodes, node shutdown, probes), kubelet config, defaulttolerationseconds; volumes: KEP-2268,
- * desired_state_of_world_populator.go, reconciler.go of attach-detach; longhorn kubernetes_pod_controller.go; evictions:
- * ComputeZoneState of node_lifecycle_controller.go, --unhealthy-zone-threshold, --large-cluster-size-threshold, --node-eviction-rate
- * and --secondary-node-eviction-rate.
+ * Failover model of a Kubernetes pod. The kubelet restarts a dead process in place, and a frozen one after its liveness
+ * probe fails and its termination grace period ends. A lost node becomes NotReady at the controller's first check after
+ * the grace period, counted from its last lease renewal. Its pods are evicted after their toleration and recreated
+ * elsewhere. No kubelet is left to stop them, so they stay Terminating. Until the pod or the node is deleted, a
+ * StatefulSet creates no replacement and a volume stays attached. The volume is force-detached 6 min later, or at once
+ * if the node has the out-of-service taint.
+ * Not modeled: the backoff of a crash-looping pod.
+ * Sources: Kubernetes documentation (nodes, node shutdown, probes), kubelet config, defaulttolerationseconds; volumes:
+ * KEP-2268, desired_state_of_world_populator.go, reconciler.go of attach-detach; longhorn kubernetes_pod_controller.go;
+ * evictions: ComputeZoneState of node_lifecycle_controller.go, --unhealthy-zone-threshold,
+ * --large-cluster-size-threshold, --node-eviction-rate and --secondary-node-eviction-rate.
  */
 export const kubernetes = platform({
   name: "kubernetes",
@@ -127,12 +133,15 @@ export const kubernetes = platform({
     requireCoordinator(inSteps(stepsOf(settings, fault)), absences, {
       decides: "look",
       replacement: () => CONTROLLER_LEASE,
-      // A new leader has no timestamps of the nodes, and counts the grace period from its start.
+      // A new leader has no node timestamps, so it counts the grace period from its own start.
       warmUp: uniform({ from: settings.gracePeriod, to: settings.gracePeriod + settings.monitorPeriod }),
     }),
 });
 
-/** @throws RangeError when a lease would run out between two renewals, or a start takes no range. */
+/**
+ * Returns the recovery steps for a fault.
+ * @throws RangeError if a lease would expire between two renewals, or `startFrom` is not less than `startTo`.
+ */
 function stepsOf(settings: Settings, fault: FaultKind): Step[] {
   const { leaseRenewal, gracePeriod, startFrom, startTo, probePeriod, termination } = settings;
   if (!(gracePeriod > leaseRenewal)) throw new RangeError(`gracePeriod (${gracePeriod} s) must exceed leaseRenewal`);
@@ -178,7 +187,10 @@ function nodeLost(settings: Settings, start: Step): Step[] {
   return freed.length === 0 ? notReady : [...notReady, ...freed, start];
 }
 
-/** From not ready until what is bound to the lost node may start elsewhere; empty: never by itself. */
+/**
+ * Returns the steps from NotReady until a pod or volume bound to the lost node may start elsewhere. Empty if that never
+ * happens automatically.
+ */
 function freeing({ workload, freedBy, freedAfter, detach, toleration, termination }: Settings): readonly Step[] {
   const done: Step = { name: "freed", law: deterministic({ value: freedAfter }) };
   const detached: Step = { name: "detach", law: deterministic({ value: detach }) };
@@ -200,7 +212,7 @@ function freeing({ workload, freedBy, freedAfter, detach, toleration, terminatio
       return [
         { name: "toleration", law: deterministic({ value: toleration }) },
         { name: "termination", law: deterministic({ value: termination }), ends: "letGo" },
-        // A StatefulSet makes its pod only now, so no attempt to attach has failed before: 6 min 17 s were seen.
+        // A StatefulSet creates its pod only now, so no earlier attach attempt has failed. Observed: 6 min 17 s.
         ...(workload === "statefulset" ? [] : [{ name: "attached anew", law: ATTACHED_ANEW }]),
       ];
   }

@@ -47,17 +47,19 @@ const rules: readonly SettingRule<Settings>[] = [
   refusesTime("election", atLeast(0.001), "electionTimeoutMillis must be more than 0"),
 ];
 
-/** Nothing of it goes by ticks: this many of them make a timeout. */
+/** MongoDB has no ticks. The model divides an election timeout into this many. */
 const TICKS = 1000;
 
 /**
- * A MongoDB replica set, whose primary is lost while it is written to. A secondary calls an election a timeout and a random offset after
- * it last fetched what was written: it asks first whether it would be elected (dry run), and whoever can vote does. A refused connection
- * hastens nothing. The new primary takes writes when it knows how far each member is, or that it does not answer: one that refuses says so
- * at once, and one that is silent costs its heartbeat timeout, from the heartbeat on that was under way at the election, or a new one.
- * A primary that is stopped hands over. Catching up with the newest member is not modelled: all are taken to be equally new.
- * Sources: MongoDB 8 replication_coordinator_impl.cpp (CatchupState), replication_coordinator_impl_heartbeat.cpp, topology_coordinator.cpp
- * (prepareHeartbeatRequestV1, latestKnownOpTimeSinceHeartbeatRestart), member_data.h.
+ * Failover model of a MongoDB replica set that loses its primary during writes. A secondary calls an election after the
+ * election timeout plus a random offset, counted from its last fetch. It holds a dry run first, and every member that
+ * can vote does. A refused connection does not speed this up. The new primary accepts writes once it knows each
+ * member's optime, or that the member is down. A refusing member is known at once. An unresponsive one costs a
+ * heartbeat timeout, counted from the heartbeat in flight at the election or from a new one. A primary that shuts down
+ * gracefully hands over.
+ * Not modeled: catch-up with the most recent member. All members are assumed to be equally up to date.
+ * Sources: MongoDB 8 replication_coordinator_impl.cpp (CatchupState), replication_coordinator_impl_heartbeat.cpp,
+ * topology_coordinator.cpp (prepareHeartbeatRequestV1, latestKnownOpTimeSinceHeartbeatRestart), member_data.h.
  */
 export const mongodb = platform({
   name: "mongodb",
@@ -96,13 +98,16 @@ export const mongodb = platform({
   },
 });
 
-/** The next heartbeat to the lost primary goes out within an interval. */
+/** Returns the timeouts of heartbeats to the lost primary. The next one is sent within one interval of the fault. */
 const silentOne = ({ heartbeat, heartbeatTimeout }: Settings): Awaited => ({
   underWay: uniform({ from: heartbeatTimeout, to: heartbeatTimeout + heartbeat }),
   timeout: deterministic({ value: heartbeatTimeout }),
 });
 
-/** @throws RangeError when heartbeats do not come more often than elections. */
+/**
+ * Returns MongoDB's election parameters as Raft rules.
+ * @throws RangeError if the heartbeat interval is not shorter than the election timeout.
+ */
 function rulesOf({ members, heartbeat, election, offset, roundTrip }: Settings): RaftRules {
   if (!(heartbeat < election)) {
     throw new RangeError(`heartbeats every ${heartbeat} s cannot prevent an election every ${election} s`);

@@ -19,14 +19,15 @@ const settings = block({
 
 const { refusesNumber } = rulesFrom<z.output<typeof settings>>("nats-server 2.15, server/stream.go: StreamMaxReplicas");
 
-/** minElectionTimeout to maxElectionTimeout, which no setting changes. */
+/** The range from minElectionTimeout to maxElectionTimeout, which is not configurable. */
 const ELECTION = uniform({ from: 4, to: 9 });
-/** Who is handed the leadership campaigns so much later (xferCampaign). */
+/** Delay before the target of a leadership transfer campaigns (xferCampaign). */
 const CHOSEN: Step = { name: "chosen", law: deterministic({ value: 0.01 }) };
 
 /**
- * A stream of NATS JetStream, whose leader is lost while it is written to. A follower campaigns 4 to 9 s after the last entry, without a
- * pre-vote; a closed route hastens nothing. A server that is stopped hands its streams over. Consumers elect their leaders alike.
+ * Failover model of a NATS JetStream stream that loses its leader during writes. A follower campaigns 4 to 9 s after
+ * the last entry, without pre-vote. A closed route does not speed this up. A server that shuts down gracefully hands
+ * over its streams. Consumers elect their leaders the same way.
  * Sources: nats-server 2.15 server/raft.go (runAsCandidate, processVoteRequest), server.go (Shutdown), signal.go.
  */
 export const nats = platform({

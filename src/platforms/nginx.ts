@@ -33,10 +33,11 @@ const rules: readonly SettingRule<Settings>[] = [
 ];
 
 /**
- * nginx without active checks: requests themselves find that a server is gone. After max_fails failed attempts it gets
- * none for fail_timeout. Each attempt that fails is tried on the next server (proxy_next_upstream), so users wait but
- * are served. Requests are taken to come at random, and to be frequent enough to fall within one fail_timeout.
- * Source: nginx.org, ngx_http_upstream_module (max_fails, fail_timeout), ngx_http_proxy_module.
+ * Failover model of nginx with passive health checks, where the requests themselves detect a failed server. After
+ * max_fails failed attempts, the server gets no requests for fail_timeout. Each failed attempt is retried on the next
+ * server (proxy_next_upstream), so users wait but are served. Requests are assumed to arrive as a Poisson process,
+ * often enough that the failures fall within one fail_timeout.
+ * Sources: nginx.org, ngx_http_upstream_module (max_fails, fail_timeout), ngx_http_proxy_module.
  */
 export const nginx = platform({
   name: "nginx",

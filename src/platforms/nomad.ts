@@ -27,18 +27,20 @@ const settings = block({
 });
 type Settings = z.output<typeof settings>;
 
-/** A restart is up to this share of its delay later. */
+/** Maximum jitter of a restart, as a fraction of the restart delay. */
 const JITTER = 0.25;
-/** Until the servers have a new leader: measured with Nomad 1.11.3 and a raft_multiplier of 1. */
+/** Time until the servers have a new leader. Measured with Nomad 1.11.3 and a raft_multiplier of 1. */
 const LEADER_ELECTION = uniform({ from: 2.5, to: 4 });
-/** So many TTLs stand for all that a node may be given. */
+/** Number of discrete values that approximate the range of heartbeat TTLs. */
 const TTLS = 32;
 
 /**
- * A service job of Nomad; the loss of a server is `nomad-servers`. A task that is killed is restarted in place after its delay. Every
- * other fault strikes its node, which is down a grace period after the heartbeat that it missed; its allocations are then placed
- * elsewhere at once. An agent that is stopped tells nobody, unless it drains. A job's disconnect block and its volumes are left out.
- * Sources: hashicorp/nomad 2.0 nomad/heartbeat.go, client/client.go (registerAndHeartbeat), taskrunner/restarts/restarts.go.
+ * Failover model of a Nomad service job (see `nomad-servers` for the loss of a server). A killed task is restarted in
+ * place after its restart delay. Every other fault affects the node, which is marked down a grace period after its
+ * missed heartbeat. Its allocations are then rescheduled at once. A stopped agent notifies nobody unless it drains.
+ * Not modeled: a job's disconnect block and its volumes.
+ * Sources: hashicorp/nomad 2.0 nomad/heartbeat.go, client/client.go (registerAndHeartbeat),
+ * taskrunner/restarts/restarts.go.
  */
 export const nomad = platform({
   name: "nomad",
@@ -83,7 +85,10 @@ function beforeStart(settings: Settings, fault: FaultKind): Step[] {
   ];
 }
 
-/** Each heartbeat is given a TTL of one to two times the least. A fault falls anywhere in one, and the more often the longer that is. */
+/**
+ * Returns the heartbeat TTL that remains at the fault. Each TTL is one to two times the minimum, and a fault is more
+ * likely to fall into a long one (length bias).
+ */
 function ttlLeft({ nodes, minHeartbeatTtl, maxHeartbeatsPerSecond }: Settings): Law {
   const least = Math.max(minHeartbeatTtl, nodes / maxHeartbeatsPerSecond);
   const factors = Array.from({ length: TTLS }, (_, i) => 1 + (i + 0.5) / TTLS);

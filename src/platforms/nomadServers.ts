@@ -18,14 +18,16 @@ const settings = block({
 
 const { refusesNumber } = rulesFrom<z.output<typeof settings>>("Nomad 2.0, command/agent/agent.go: MaxRaftMultiplier");
 
-/** Autopilot waits so many seconds for the figures of every server: half of ServerHealthInterval. */
+/** Seconds that Autopilot waits for every server's stats: half of ServerHealthInterval. */
 const HEALTH_ASKED = 1;
 
 /**
- * Nomad's servers, whose leader is lost: nothing is scheduled, but what runs goes on. They elect as Consul's do, also after a stop. The
- * new leader starts autopilot before it serves, which waits in vain for the lost one. With a high multiplier gossip may have given that one
- * up by then, and the second is saved; that is left out.
- * Sources: hashicorp/nomad 2.0 nomad/leader.go (establishLeadership), rpc.go (getLeaderForRPC); hashicorp/raft-autopilot state.go.
+ * Failover model of Nomad servers that lose their leader. Scheduling stops, but running tasks continue. The election
+ * works as in Consul, even after a graceful stop. The new leader starts Autopilot before it serves, and Autopilot times
+ * out waiting for the lost server.
+ * Not modeled: with a high multiplier, gossip may already have marked that server failed, which saves this second.
+ * Sources: hashicorp/nomad 2.0 nomad/leader.go (establishLeadership), rpc.go (getLeaderForRPC);
+ * hashicorp/raft-autopilot state.go.
  */
 export const nomadServers = platform({
   name: "nomad-servers",

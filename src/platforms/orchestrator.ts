@@ -41,20 +41,24 @@ const rules: readonly SettingRule<Settings>[] = [
   mysql.refusesTime("netTimeout", rounded(1), "replica_net_timeout is a whole number of seconds"),
 ];
 
-/** Polls that are due begin, and all that is known is analysed, once a second (HealthPollSeconds, RecoveryPollSeconds). */
+/** Period in seconds at which due polls start and the topology is analyzed (HealthPollSeconds, RecoveryPollSeconds). */
 const TICK = 1;
-/** A poll that hangs for so long counts as failed (lastAttemptedCheckTimer). */
+/** Seconds after which a hung poll counts as failed (lastAttemptedCheckTimer). */
 const HANGS = 1;
-/** No recovery begins for so long after it has restarted replication (emergencyOperationGracefulPeriodMap). */
+/**
+ * Seconds for which Orchestrator starts no recovery after it has restarted replication
+ * (emergencyOperationGracefulPeriodMap).
+ */
 const GRACE = 5;
 
 /**
- * MySQL replication under Orchestrator, behind ProxySQL. A source is dead when Orchestrator cannot reach it and no replica replicates from
- * it. The replicas of a killed or stopped one know at once; those of a silent one after replica_net_timeout, counted here from the fault, as
- * on a source that is written to. Where they are seen to lag, Orchestrator makes them connect anew. ProxySQL follows read_only. Left out:
- * after a recovery none begins for an hour (RecoveryPeriodBlockSeconds).
- * Sources: Orchestrator 3.2.6 analysis_dao.go (DeadMaster, UnreachableMaster), topology_recovery.go (runEmergentOperations),
- * instance_dao.go (ReadOutdatedInstanceKeys), docs/configuration-failure-detection.md.
+ * Failover model of MySQL replication managed by Orchestrator, behind ProxySQL. A source is dead when Orchestrator
+ * cannot reach it and no replica replicates from it. Replicas notice a killed or stopped source at once. They notice an
+ * unresponsive one after replica_net_timeout, counted here from the fault, as on a source that takes writes. If they
+ * are seen to lag, Orchestrator makes them reconnect. ProxySQL follows read_only.
+ * Not modeled: further recoveries are blocked for an hour after a recovery (RecoveryPeriodBlockSeconds).
+ * Sources: Orchestrator 3.2.6 analysis_dao.go (DeadMaster, UnreachableMaster), topology_recovery.go
+ * (runEmergentOperations), instance_dao.go (ReadOutdatedInstanceKeys), docs/configuration-failure-detection.md.
  */
 export const orchestrator = platform({
   name: "orchestrator",
@@ -75,16 +79,19 @@ export const orchestrator = platform({
     if (fault === "stop" && settings.switchover) return inSteps(orderedFailover(promotion.law));
     const incident = inSteps([
       { name: "unreachable", law: lostToAll(settings, fault) },
-      // One analysis has the replicas read again, and the next finds the source dead.
+      // One analysis triggers a re-read of the replicas, and the next one finds the source dead.
       { name: "analysis", law: uniform({ from: TICK, to: 2 * TICK }), ends: "detected" },
       ...(settings.recovers ? [promotion] : []),
     ]);
-    // A single instance; where a standby takes over, the drill says after how long.
+    // Orchestrator is a single instance here. If a standby takes over, the drill specifies how long that takes.
     return requireCoordinator(incident, absences, { decides: "unreachable", replacement: () => undefined });
   },
 });
 
-/** Until both Orchestrator and the replicas have lost the source. A poll is due a tick after its interval has passed. */
+/**
+ * Returns the time until both Orchestrator and the replicas have lost the source. A poll is due one tick after its
+ * interval has passed.
+ */
 function lostToAll({ poll, netTimeout, lagQuery, lag }: Settings, fault: FaultKind): Law {
   if (!isSilent(fault)) return uniform({ from: 0, to: poll + TICK });
   const polled = uniform({ from: HANGS, to: HANGS + poll + TICK });

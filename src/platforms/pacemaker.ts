@@ -27,21 +27,22 @@ const rules: readonly SettingRule<Settings>[] = [
 ];
 
 /**
- * The share of incidents in which the controller finds updates of its peers pending when it has read the cluster's
- * state, sleeps a second and reads it again: 8 of 15 measured.
+ * Fraction of incidents in which the controller reads the CIB, finds peer updates pending, sleeps for a second and
+ * reads it again. Measured: 8 of 15.
  */
 const UPDATES_PENDING = 0.5;
 /** daemons/controld/controld_schedulerd.c, "Re-asking for the CIB": sleep(1). */
 const PAUSE = deterministic({ value: 1 });
-/** The controllers agree on who leads, schedule, and start one small resource: measured. */
+/** Time for the controllers to agree on a DC, run the scheduler and start one small resource. Measured. */
 const TRANSITION = uniform({ from: 0.14, to: 0.23 });
-/** Stopping and starting one small resource where it failed: measured. */
+/** Time to stop and restart one small resource in place. Measured. */
 const RECOVERY = uniform({ from: 0.1, to: 0.5 });
 
 /**
- * Pacemaker on a Corosync ring: new membership, schedule, fence, start elsewhere; nothing is started without quorum
- * (no-quorum-policy stop). A node that stops in good order moves its resources first. `databaseKill` is the death of the
- * resource alone: the next look of its monitor finds it, and it is started again in place; with `databaseFreeze` that look hangs first.
+ * Failover model of Pacemaker on a Corosync ring: new membership, scheduling, fencing, and a start on another node.
+ * Nothing starts without quorum (no-quorum-policy stop). A node that shuts down gracefully moves its resources first.
+ * `databaseKill` kills only the resource: the next monitor operation detects that, and the resource restarts in place.
+ * With `databaseFreeze`, that operation first hangs until its timeout.
  * Sources: Pacemaker Explained (cluster options, operations), daemons/controld.
  */
 export const pacemaker = platform({
@@ -87,7 +88,7 @@ const RESOURCES_MOVED: readonly Step[] = [
 function nodeLost({ ring, quorum, fencing }: Settings): readonly Step[] {
   if (!keepsQuorum(ring.nodes, quorum)) return newMembership(ring);
   return [
-    // A node that is back before the new membership stands was never lost.
+    // A node that returns before the new membership has formed is never considered lost.
     ...newMembership(ring).map((step, i, all) => ({ ...step, decides: i === all.length - 1 })),
     { name: "pause", law: PAUSE, chance: UPDATES_PENDING },
     { name: "fence", law: deterministic({ value: fencing }) },
@@ -95,14 +96,17 @@ function nodeLost({ ring, quorum, fencing }: Settings): readonly Step[] {
   ];
 }
 
-/** @throws RangeError for two_node with more than two. */
+/**
+ * Returns whether the cluster stays quorate after losing one node.
+ * @throws RangeError if two_node is set with more than two nodes.
+ */
 function keepsQuorum(nodes: number, quorum: Settings["quorum"]): boolean {
   if (quorum === "two_node" && nodes !== 2) throw new RangeError(`two_node is for 2 nodes, not ${nodes}`);
   const device = quorum === "qdevice" ? 1 : 0;
   return quorum === "two_node" || nodes - 1 + device >= majority(nodes + device);
 }
 
-/** The next monitor fails, when it has hung for so many seconds. */
+/** Returns the step in which the next monitor operation fails, after hanging for `hangTime` seconds. */
 const monitorFails = ({ monitor }: Settings, hangs: number): Step => ({
   name: "monitor",
   law: uniform({ from: hangs, to: hangs + monitor }),
@@ -113,7 +117,10 @@ function resourceLost(settings: Settings, hangs: number): readonly Step[] {
   return [monitorFails(settings, hangs), { name: "recovery", law: RECOVERY, ends: "restored" }];
 }
 
-/** What cannot be stopped starts elsewhere only when its node is fenced; without fencing it is blocked. */
+/**
+ * Returns the steps for a resource that fails to stop. It starts elsewhere only after its node is fenced, and is
+ * blocked without fencing.
+ */
 function stopFails(settings: Settings, hangs: number): readonly Step[] {
   if (settings.fencing === 0) return [monitorFails(settings, hangs)];
   return [

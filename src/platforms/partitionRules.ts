@@ -3,26 +3,43 @@ import type { FaultKind } from "./protocol.js";
 import type { Platform } from "./registry.js";
 import type { SettingsOf } from "./shared/settings/defaults.js";
 
-/** Who may serve on a platform when its nodes cannot all reach each other. How long it takes is in the platform's incident model. */
+/**
+ * Which nodes may serve on a platform during a network partition. The timing comes from the platform's incident model.
+ */
 export interface PartitionRules {
-  /** Who decides: a majority of the nodes, each side for itself, or something outside the nodes, named as a sentence would name it. */
+  /**
+   * Who decides: a majority of the nodes, nobody (each side acts alone), or an external arbiter, named as it would
+   * appear in a sentence.
+   */
   readonly decidedBy: "majority" | "nobody" | { readonly arbiter: string };
   readonly oldPrimary: OldPrimary;
-  /** True if an operator has to reconcile the data after two writers. Otherwise the old primary steps back by itself. */
+  /**
+   * True if an operator must reconcile the data after a split-brain. Otherwise the old primary steps down
+   * automatically.
+   */
   readonly needsReconciling?: boolean;
-  /** True if the platform's quorum can be configured, or turned off, so that the scenario's `quorum:` applies as it is written. */
+  /**
+   * True if the platform's quorum can be configured or disabled, so that the scenario's `quorum:` section applies
+   * unchanged.
+   */
   readonly hasConfigurableQuorum?: boolean;
-  /** What the platform leaves open, if it does not settle who writes. Continues a sentence that begins with its name. */
+  /**
+   * Why the platform does not determine who writes, if it does not. Completes a sentence that begins with the
+   * platform's name.
+   */
   readonly leavesOpen?: string;
   /** True if a provider runs the arbiter and the fencing as part of the service. */
   readonly isManaged?: boolean;
-  /** True if the platform switches a lost node off, so that each node needs a fence device. */
+  /** True if the platform powers off a lost node, so that each node needs a fence device. */
   readonly usesFenceDevices?: boolean;
-  /** Settings with which the old primary stops, where the defaults let it write on. */
+  /** Settings that make the old primary stop, on a platform whose defaults let it keep writing. */
   readonly singleWriterSettings?: Readonly<Record<string, string>>;
 }
 
-/** The nodes vote. If the platform's settings count more voters than there are nodes, the others break ties from outside. */
+/**
+ * Returns who decides when the nodes vote. If the platform's settings have more voters than there are nodes, the extra
+ * voters act as an external arbiter.
+ */
 const voting = (voters: number, nodes: number): PartitionRules["decidedBy"] =>
   voters > nodes ? { arbiter: "the votes outside the nodes (platform.settings)" } : "majority";
 
@@ -35,11 +52,14 @@ const arbitrated = (arbiter: string, oldPrimary: OldPrimary = "stops"): Partitio
 });
 
 const balanced = (): PartitionRules => arbitrated("the load balancer");
-/** With dynamic quorum the larger side goes on, down to the last node. A pair is taken to have a witness. */
+/**
+ * With dynamic quorum the larger side continues, down to the last node. A two-node cluster is assumed to have a
+ * witness.
+ */
 const windowsCluster = (): PartitionRules => arbitrated("the quorum witness");
 const managed = (): PartitionRules => ({ ...arbitrated("the provider's control plane"), isManaged: true });
 
-/** For software that tracks membership and has no say in what runs on it. */
+/** Returns the rules for a platform that tracks membership but does not control the services that run on it. */
 const membershipOnly = (decidedBy: PartitionRules["decidedBy"], leavesOpen: string): PartitionRules => ({
   decidedBy,
   oldPrimary: "stopsWithoutQuorum",
@@ -50,8 +70,8 @@ const membershipOnly = (decidedBy: PartitionRules["decidedBy"], leavesOpen: stri
 const ONLY_MEMBERSHIP = "only tracks membership, and cannot say whether a node that is cut off stops writing";
 
 /**
- * Derived from what each platform's own file says about its old primary, unless a comment names a source. Unlike the timing, these rules
- * are not validated against measured daemons.
+ * Partition rules by platform, derived from what each platform's file says about its old primary unless a comment names
+ * a source. Unlike the timing, they are not validated against real daemons.
  */
 const RULES: { readonly [Name in Platform]: (settings: SettingsOf<Name>, nodes: number) => PartitionRules } = {
   etcd: consensus,
@@ -75,7 +95,8 @@ const RULES: { readonly [Name in Platform]: (settings: SettingsOf<Name>, nodes: 
   // The primary lease gates promotion and does not fence (CloudNativePG 1.30 release notes).
   cloudnativepg: ({ isolationCheck }) =>
     arbitrated("the Kubernetes API server", isolationCheck ? "stops" : "keepsWriting"),
-  // A standby needs to see most of the standbys, which in a pair is itself (repmgrd-physical.c, do_election).
+  // A standby must see a majority of the standbys, which in a two-node cluster is just itself (repmgrd-physical.c,
+  // do_election).
   repmgr: (_, nodes) => ({
     decidedBy: nodes > 2 ? "majority" : "nobody",
     oldPrimary: "keepsWriting",
@@ -83,7 +104,8 @@ const RULES: { readonly [Name in Platform]: (settings: SettingsOf<Name>, nodes: 
   }),
   orchestrator: () => ({ ...arbitrated("Orchestrator", "keepsWriting"), needsReconciling: true }),
   sentinel: () => arbitrated("a majority of the sentinels", "keepsWriting"),
-  // A master refuses writes once it has missed the majority for the node timeout, which is before its replica is promoted.
+  // A master refuses writes once it has been cut off from the majority for the node timeout, which is before its
+  // replica is promoted.
   "redis-cluster": () => arbitrated("a majority of the masters"),
   keepalived: () => ({ decidedBy: "nobody", oldPrimary: "keepsWriting" }),
   pacemaker: ({ ring, quorum, fencing }, nodes) => ({
@@ -101,7 +123,8 @@ const RULES: { readonly [Name in Platform]: (settings: SettingsOf<Name>, nodes: 
   windows: windowsCluster,
   "sql-server": windowsCluster,
   vsphere: () => arbitrated("the heartbeat datastores"),
-  // The pod runs on until its kubelet hears of the eviction. A volume is detached, or its node switched off, before it moves.
+  // The pod keeps running until its kubelet learns of the eviction. A volume moves only after it is detached or its
+  // node is powered off.
   kubernetes: ({ workload, freedBy }) => {
     const runsTwice = workload === "deployment" || (workload === "statefulset" && freedBy !== "outOfServiceTaint");
     return {
@@ -127,16 +150,16 @@ const RULES: { readonly [Name in Platform]: (settings: SettingsOf<Name>, nodes: 
   }),
 };
 
-/** The partition rules of a platform with these settings, on a cluster of so many nodes. */
+/** Returns the partition rules of a platform with the given settings and number of nodes. */
 export const findPartitionRules = (platform: Platform, settings: object, nodes: number): PartitionRules =>
   (RULES[platform] as (settings: object, nodes: number) => PartitionRules)(settings, nodes);
 
-/** Whether a fault cuts a node off from the network. */
+/** Returns whether a fault cuts a node off from the network. */
 export const isCut = (fault: FaultKind): fault is CutKind => CUT_KINDS.some((kind) => kind === fault);
 
 /**
- * Whether a failover after such a cut leaves two writers; null if the platform leaves that open. A node whose link is down gets no
- * writes, so it counts only if it is still a primary when it comes back.
+ * Returns whether a failover after this network cut leaves two writers, or null if the platform does not determine
+ * that. A node whose link is down receives no writes, so it counts only if it is still a primary when it returns.
  */
 export function leavesTwoWriters(
   { oldPrimary, needsReconciling = false, leavesOpen }: PartitionRules,

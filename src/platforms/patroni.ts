@@ -34,7 +34,7 @@ const { usesTime } = rulesFrom<Settings>(
 const LEAST = { ttl: 20, loopWait: 1, retryTimeout: 3 };
 const RULE = "loop_wait + 2 × retry_timeout must not exceed ttl";
 
-/** Before 3.2 nothing was adjusted, and the rule was only a line of the documentation. */
+/** Patroni's adjustments of its timeouts. Before 3.2 nothing was adjusted, and the constraint was only documented. */
 const rules: readonly SettingRule<Settings>[] = [
   usesTime("loopWait", cut(1), "it counts in whole seconds"),
   usesTime("loopWait", atLeast(LEAST.loopWait), "loop_wait cannot be less than 1 s"),
@@ -42,29 +42,33 @@ const rules: readonly SettingRule<Settings>[] = [
   usesTime("retryTimeout", atLeast(LEAST.retryTimeout), "retry_timeout cannot be less than 3 s"),
   usesTime("ttl", cut(1), "it counts in whole seconds"),
   usesTime("ttl", atLeast(LEAST.ttl), "ttl cannot be less than 20 s"),
-  // In this order: how long a loop waits is decided by the retry_timeout given.
+  // Order matters: `loop_wait` is adjusted using the `retry_timeout` as given.
   usesTime("loopWait", loopLeft, RULE),
   usesTime("retryTimeout", (retryTimeout, { ttl }) => Math.min(retryTimeout, mostRetry(ttl)), RULE),
 ];
 
-/** The least loop where even that leaves too little for two retries, else what they leave. */
+/**
+ * Returns `loop_wait` capped at what two retries leave of the TTL, or its minimum if even that leaves too little for
+ * the retries.
+ */
 function loopLeft(loopWait: number, { ttl, retryTimeout }: Settings): number {
   return retryTimeout > mostRetry(ttl) ? LEAST.loopWait : Math.min(loopWait, ttl - 2 * retryTimeout);
 }
 
-/** etcd's default election timeout in seconds; a follower campaigns after one to two of them. */
+/** etcd's default election timeout in seconds. A follower campaigns after one to two timeouts. */
 const ETCD_ELECTION_TIMEOUT = 1;
 const ETCD_ELECTION = uniform({ from: ETCD_ELECTION_TIMEOUT, to: 2 * ETCD_ELECTION_TIMEOUT });
 
 const mostRetry = (ttl: number): number => Math.floor((ttl - LEAST.loopWait) / 2);
 
 /**
- * A leader key on a lease, as Patroni keeps it: renewed once every loop_wait, gone ttl after the last renewal, as soon as its store notices
- * (`leaseOf`). A killed agent and database are refused at once; a host that is cut off or frozen lets the replica
- * wait for its health check. An agent that is stopped shuts its database down and gives the key back. A cut-off primary
- * demotes itself when it gives up renewing, about retry_timeout after its next look. When only the database is killed the
- * agent restarts it in place at its next look, without failover. When only the agent is, and no watchdog looks after it,
- * nobody demotes its database: there are two writers from the promotion on. When only the link to etcd is cut, `dcsCut`.
+ * Failover model of Patroni. The leader key is renewed every loop_wait and expires ttl after the last renewal, as soon
+ * as the DCS notices (see `computeLeaseExpiry`). A killed agent and database refuse connections at once, while a
+ * partitioned or frozen host makes the replica wait for its health check to time out. A stopped agent shuts down its
+ * database and releases the key. A partitioned primary demotes itself when it gives up renewing, about retry_timeout
+ * after its next HA loop. If only the database is killed, the agent restarts it in place in its next loop, without a
+ * failover. If only the agent is killed and there is no watchdog, nothing demotes its database, so there are two
+ * writers after the promotion. For a cut of only the link to etcd, see `createDcsDisconnectModel`.
  */
 export const patroni = platform({
   name: "patroni",
@@ -74,7 +78,7 @@ export const patroni = platform({
   faults: [...NODE_FAULTS, "databaseKill", "agentKill"],
   inPlace: ["databaseKill"],
   passing: ["dcsCut"],
-  // A primary that was cut off for so long that it has demoted itself must start its database anew.
+  // A primary that was cut off long enough to demote itself must restart its database.
   returns: () => (noticed, world) => {
     if (noticed) return undefined;
     return isDemoted(world as LeaseWorld) ? RESTART : immediate();
@@ -116,7 +120,10 @@ export const patroni = platform({
   },
 });
 
-/** @throws RangeError when PostgreSQL stops in a range that is none. */
+/**
+ * Returns the agent's timing for the given settings.
+ * @throws RangeError if `stopFrom` exceeds `stopTo`.
+ */
 function agentWith({ loopWait, retryTimeout, dcsMembers, stopFrom, stopTo }: Settings, { lives }: Lease): Agent {
   const stop = rangeOf("stop", { stopFrom, stopTo });
   return {
@@ -128,12 +135,14 @@ function agentWith({ loopWait, retryTimeout, dcsMembers, stopFrom, stopTo }: Set
   };
 }
 
-/** How much longer than its loop_wait a replica waits for word of the leader (patroni/dcs/kubernetes.py, watch), seconds. */
+/** Seconds beyond loop_wait for which a replica waits for a leader update (patroni/dcs/kubernetes.py, watch). */
 const PATIENCE = 0.5;
 
 /**
- * The leader key as Patroni asks each store for it: of Consul half the ttl, as that waits twice as long.
- * Sources: Patroni 4.1 patroni/dcs/consul.py (set_ttl), kubernetes.py (_load_cluster, watch), zookeeper.py (_kazoo_connect).
+ * Returns the lock that Patroni requests from its DCS as the leader key. From Consul it requests half the TTL, because
+ * Consul waits twice as long.
+ * Sources: Patroni 4.1 patroni/dcs/consul.py (set_ttl), kubernetes.py (_load_cluster, watch), zookeeper.py
+ * (_kazoo_connect).
  */
 function leaderKey({ store, ttl, loopWait, serfHealth = true }: Settings): Lock {
   switch (store) {

@@ -34,27 +34,30 @@ const rules: readonly SettingRule<Settings>[] = [
   refusesNumber("retries", atMost(100), "health_check_max_retries must be between 1 and 100"),
 ];
 
-/** A keeper reports each second (PG_AUTOCTL_KEEPER_SLEEP_TIME), and the monitor decides only when one does. */
+/** A keeper reports every second (PG_AUTOCTL_KEEPER_SLEEP_TIME), and the monitor makes decisions only on a report. */
 const REPORT = 1;
-/** What a report itself takes: fitted to measurements on a busy machine. */
+/** Duration of one report. Fitted to measurements on a busy machine. */
 const WORK = 0.25;
 const NEXT_REPORT = uniform({ from: WORK, to: WORK + REPORT });
-/** The standby's changes of state before and after the wait: fitted to measurements of an idle database. */
+/** Time for the standby's state transitions before and after the wait. Fitted to measurements of an idle database. */
 const PROMOTION = uniform({ from: 0.6, to: 1.8 });
-/** pgautofailover.startup_grace_period: a monitor that has just started fails nothing over. */
+/** pgautofailover.startup_grace_period: a monitor that has just started triggers no failover. */
 const STARTUP_GRACE = deterministic({ value: 10 });
-/** From the death of the database alone to the first write: fitted to the same. */
+/** Time from a crash of the database alone to the first write. Fitted to measurements of an idle database. */
 const HANDOVER = uniform({ from: 2, to: 5 });
-/** From the order to switch over to the first write: fitted to the same. */
+/** Time from the switchover command to the first write. Fitted to measurements of an idle database. */
 const SWITCHOVER = uniform({ from: 2, to: 3.5 });
 
 /**
- * pg_auto_failover: a monitor, and a keeper beside each PostgreSQL. A primary is unhealthy when its keeper has not reported for long and
- * the monitor's own checks have failed too. The standby then takes no writes until the old primary says that it has stopped, or
- * primary_demote_timeout has passed. Where the database dies alone, its keeper's report races with its restart: in 5 of 8 trials the standby
- * took over, as it always does here, and in the others the database was back about as soon. Left out: a primary that is cut off stops
- * itself after network_partition_timeout, which by default is when the monitor gives it up.
- * Sources: pg_auto_failover 2.2 group_state_machine.c, node_metadata.c (IsUnhealthy, IsDrainTimeExpired), health_check_worker.c, keeper.c.
+ * Failover model of pg_auto_failover, which has a monitor and a keeper next to each PostgreSQL. A primary is unhealthy
+ * when its keeper has stopped reporting and the monitor's health checks have failed too. The standby then accepts no
+ * writes until the old primary reports that it has stopped, or primary_demote_timeout has passed. If only the database
+ * dies, its keeper's report races with its restart. In 5 of 8 trials the standby took over, as it always does here, and
+ * in the rest the database was back about as fast.
+ * Not modeled: a partitioned primary stops itself after network_partition_timeout, which by default is when the monitor
+ * considers it unhealthy.
+ * Sources: pg_auto_failover 2.2 group_state_machine.c, node_metadata.c (IsUnhealthy, IsDrainTimeExpired),
+ * health_check_worker.c, keeper.c.
  */
 export const pgAutoFailover = platform({
   name: "pg-auto-failover",
@@ -104,7 +107,7 @@ export const pgAutoFailover = platform({
 });
 
 function unhealthyAfter({ period, timeout, retries, retryDelay, unhealthy }: Settings, fault: FaultKind): Law {
-  // The checker sleeps after its last try too, before it says that the node is bad.
+  // The health checker also sleeps after its last attempt, before it marks the node as bad.
   const tries = (retries + 1) * (retryDelay + (isSilent(fault) ? timeout : 0));
   return lastToEnd([
     uniform({ from: tries, to: tries + period }),

@@ -10,48 +10,64 @@ import { inSteps } from "./shared/incident/steps.js";
 import type { SettingRule } from "./shared/settings/settingRule.js";
 
 /**
- * A platform, as it declares itself: scenario, `--set`, schema, `hasim models`, docs and planner follow from this. What its settings
- * are when nobody says stands in `models/platforms/`, with its source.
+ * Definition of a platform. Scenario keys, `--set`, the schema, `hasim models`, the docs and the planner are derived
+ * from it. The defaults of its settings are in `models/platforms/`, with their sources.
  */
 export interface ClusterSoftware<Name extends string, Written extends z.ZodObject, Settings = z.output<Written>>
   extends Protocol<Settings> {
-  /** As in `--platform`: "etcd", "sentinel", "keepalived"… */
+  /** The name used with `--platform`, such as "etcd", "sentinel" or "keepalived". */
   readonly name: Name;
-  /** It runs designs that have one of these traits; none where it only tells who is there. */
+  /** The platform runs architectures that have one of these traits. Empty if it only tracks membership. */
   readonly runs: readonly (keyof Traits)[];
-  /** What else people call it, in whatever letters. */
+  /** Aliases of the name, in any letter case. */
   readonly otherNames?: readonly string[];
-  /** True of one that only a cloud provider runs. */
+  /** True for a managed service that only a cloud provider runs. */
   readonly isProvided?: true;
-  /** True of a database of which every node takes writes. */
+  /** True for a multi-primary database, in which every node accepts writes. */
   readonly writtenEverywhere?: true;
-  /** How each is written, times in seconds, and what it means; `{default}` is quoted from its preset. Optional: it may be unset. */
+  /**
+   * Schema and descriptions of the settings, with times in seconds. `{default}` is replaced with the preset's value. An
+   * optional setting may stay unset.
+   */
   readonly settings: Written;
-  /** What the software makes of them before it works with them, in this order; none: it takes any. */
+  /**
+   * How the platform adjusts or rejects its settings before using them, applied in order. Empty if it accepts any
+   * value.
+   */
   readonly rules: readonly SettingRule<Settings>[];
-  /** What a node does that is back soon, where that is more than to serve on if it is in time. */
+  /**
+   * How a node recovers from a transient fault. By default it resumes at once if it returns before the cluster has
+   * decided.
+   */
   returns?(settings: Settings, fault: FaultKind): Returns<World>;
-  /** The marks from which on that node is too late, where to be detected is not yet enough; steps say so themselves. */
+  /**
+   * The event marks after which a returning node is too late, if detection alone does not decide that. Step models
+   * specify this in their steps.
+   */
   readonly decidedAt?: readonly number[];
-  /** What it does when its disk is full, slow or gone. With this it has those three faults, and `incident` never sees them. */
+  /**
+   * How the platform reacts to a full, slow or lost disk. Defining this adds those three faults, and `incident` never
+   * receives them.
+   */
   disk?(settings: Settings): DiskReactions<FaultKind>;
-  /** What a drill says beside its times. */
+  /** Returns the descriptions that a drill prints next to its timings. */
   told?(settings: Settings, fault: FaultKind): Told;
 }
 
 interface Told {
-  /** Who is without service meanwhile: "all who write". */
+  /** Who has no service during the incident, such as "all who write". */
   readonly affected: string;
-  /** What the node struck does when it is back and another has its place: "sees the newer term and follows". */
+  /** What the failed node does when it returns after being replaced, such as "sees the newer term and follows". */
   readonly oldLeader: string;
 }
 
-/** What was struck by these is unharmed, and goes on when they are over; a process that was killed stays so. */
+/** Faults that leave their target intact, so that it resumes when they end. A killed process stays dead. */
 const MAY_END: readonly FaultKind[] = ["partition", "freeze", "linkDown", "databaseFreeze"];
 
 /**
- * Declares a platform; TypeScript knows its settings from their block. How a fault strikes stands in its `incident`; what comes of it when
- * it is over after a while is the same for all but for what `returns` says.
+ * Defines a platform and infers the type of its settings from their schema. The platform's `incident` models a
+ * permanent fault. This function adds disk faults and faults that end after a while, which work the same on all
+ * platforms except for `returns`.
  */
 export function platform<const Name extends string, Written extends z.ZodObject>(
   declared: ClusterSoftware<Name, Written>,
@@ -82,7 +98,7 @@ export function platform<const Name extends string, Written extends z.ZodObject>
   };
 }
 
-/** A node that still bears its fault serves on as soon as that is over. */
+/** Wraps a return policy so that a node still tolerating its fault resumes as soon as the fault ends. */
 const onceBegun =
   (returns: Returns<World>): Returns<World> =>
   (noticed, world) =>

@@ -6,10 +6,11 @@ import type { Absence } from "./shared/incident/absences.js";
 import type { DiskFault } from "./shared/incident/disk.js";
 
 /**
- * What befalls the node that leads or serves. The host of a killed process stays up and refuses connections at once; a
- * lost host answers nothing; a partition cuts off the network of one that goes on working; a frozen process keeps its
- * connections; a stop is in good order. Of two processes that watch one another, the database alone may be killed or frozen, or
- * the agent alone killed, or the parent first. The link between a healthy node and the store that holds its lease may be cut.
+ * A fault of the node that leads or serves. After `kill`, the host stays up and refuses connections at once. After
+ * `hostLoss`, nothing responds. `partition` cuts off a node that keeps running, `freeze` pauses a process with its
+ * connections open, and `stop` is a graceful shutdown. Where one process supervises another, the database alone may be
+ * killed or frozen, the agent alone may be killed, or the parent may be killed first. `dcsCut` cuts the link between a
+ * healthy node and the store that holds its lease.
  */
 export type FaultKind =
   | "kill"
@@ -28,48 +29,55 @@ export type FaultKind =
 /** The faults of a whole node, which most platforms support, in the order in which messages list them. */
 export const NODE_FAULTS: readonly FaultKind[] = ["kill", "stop", "hostLoss", "freeze", "partition", "linkDown"];
 
-/** Members that may be away, and how they may come to be. */
+/** The other members that may be down during an incident, and the faults that can take them down. */
 export interface Members {
   readonly names: readonly string[];
   readonly faults: readonly Absence["kind"][];
 }
 
 /**
- * What a cluster software does between a fault and the service restored, as a small model of its own: the same
- * mechanism is played in a drill and distilled into laws for the years.
+ * What a platform does between a fault and the restoration of service, as a small model of its own. Drills simulate
+ * this model directly, and long-run simulations use distributions sampled from it.
  */
 export interface Protocol<Settings> {
   readonly faults: readonly FaultKind[];
-  /** Those that strike no node, last as long as a drill says, and may be ridden out: the service is up until it suffers. */
+  /**
+   * Faults that affect no node, last as long as the drill specifies, and may be tolerated. The service stays up until
+   * they take effect.
+   */
   readonly passing?: readonly FaultKind[];
-  /** Those of `faults` that may also be over soon, `lasts` seconds later: what was struck goes on where it stopped. */
+  /**
+   * The subset of `faults` that may be transient: they end after `faultDuration` seconds, and the target resumes where
+   * it stopped.
+   */
   readonly ending?: readonly FaultKind[];
-  /** Those after which the service comes back on the node that was struck. */
+  /** Faults after which the service is restored on the same node. */
   readonly inPlace?: readonly FaultKind[];
   /**
-   * The fault after whose declaration nothing is left but to start: so it
-   * also starts what waited for a node; left out where the scenario says how.
+   * A fault whose recovery after detection is only a start. That start time also applies to work that was waiting for a
+   * node. Omit it to use the scenario's time.
    */
   readonly startsAsAfter?: FaultKind;
   /** Settings that apply when planned work stops a node, such as a switchover in place of a deleted pod. */
   readonly plannedWork?: Partial<Settings>;
-  /** True: by plan it moves what a node does while that runs. */
+  /** True if planned work migrates a node's workload live. */
   readonly movesRunning?: boolean;
-  /** When it moves nothing from a zone in which many nodes are lost; left out where it always does. */
+  /** When the platform limits evictions from a zone that has lost many nodes. Omit it if the platform always evicts. */
   readonly evictions?: EvictionRule;
   /**
-   * The model of one incident. It begins in the steady state at the instant of the fault, marks DETECTED when the
-   * cluster has declared it and RESTORED when the service is served again, and is down until then. Seconds throughout.
-   * `lasts`: when a fault that is passing or ending is over; never unless told. `absences`: members that are away meanwhile.
+   * Builds the model of one incident. It starts in steady state at the moment of the fault, marks `DETECTED` when the
+   * cluster declares the failure, and is down until it marks `RESTORED`. All times are in seconds.
+   * @param faultDuration when a fault listed in `passing` or `ending` ends. Default: never.
+   * @param absences other members that are down during the incident.
    */
   incident(settings: Settings, fault: FaultKind, lasts?: number, absences?: readonly Absence[]): Model;
-  /** The members that may be away while it recovers, by name; left out where none has a say in that. */
+  /** Returns the named members that may be down during recovery. Omit it if no other member affects recovery. */
   members?(settings: Settings): Members;
-  /** The way of its clients, where more than `settings.clients` says so. */
+  /** Returns how clients recover, if that depends on more than `settings.clients`. */
   clients?(settings: Settings & HasClients, fault: FaultKind): ClientsWay;
 }
 
 const SILENT: readonly FaultKind[] = ["hostLoss", "partition", "linkDown", "freeze", "databaseFreeze", "diskSlow"];
 
-/** Does what was struck answer nothing from then on, not even with a refusal? */
+/** Returns whether the fault leaves its target unresponsive, without even refusing connections. */
 export const isSilent = (fault: FaultKind): boolean => SILENT.includes(fault);

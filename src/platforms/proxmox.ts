@@ -27,11 +27,14 @@ const settings = block({
 });
 type Settings = z.output<typeof settings>;
 
-/** Both managers work in rounds of 10 s, in which they renew their locks and feed the watchdog. No setting changes any of these times. */
+/**
+ * The CRM and LRM work in rounds of 10 s, in which they renew their locks and feed the watchdog. None of these times is
+ * configurable.
+ */
 const ROUND = 10;
 /** watchdog-mux.c, CLIENT_WATCHDOG_TIMEOUT. */
 const WATCHDOG = 60;
-/** NodeStatus.pm, fence_delay: from the last round in which a node was online. */
+/** NodeStatus.pm, fence_delay. Counted from the last round in which the node was online. */
 const FENCE_DELAY = 60;
 /** pmxcfs memdb.c, CFS_LOCK_TIMEOUT. */
 const LOCK = 120;
@@ -40,10 +43,12 @@ const NEXT_ROUND = uniform({ from: 0, to: ROUND });
 const sinceLastRound = (seconds: number): Law => uniform({ from: seconds - ROUND, to: seconds });
 
 /**
- * Proxmox VE HA. A node without quorum cannot renew its lock, and after a minute nothing keeps its watchdog from resetting it. Its guests
- * start elsewhere when the master has that lock, two minutes after its last renewal. A guest that dies is started again where it was; one
- * that is stuck still runs, as far as HA can see. A node of the design is a host with its guest, which planned work migrates live.
- * Sources: pve-ha-manager 5.2 (CRM.pm, LRM.pm, NodeStatus.pm, Env/PVE2.pm get_pve_lock, and the logs of its regression tests), pve-cluster 9.1.
+ * Failover model of Proxmox VE HA. A node without quorum cannot renew its lock, and its watchdog resets it after a
+ * minute. Its guests start elsewhere once the CRM master has acquired that lock, two minutes after its last renewal. A
+ * guest that dies is restarted in place, while a hung guest still looks running to HA. A node of the design is a host
+ * with its guest, which planned work migrates live.
+ * Sources: pve-ha-manager 5.2 (CRM.pm, LRM.pm, NodeStatus.pm, Env/PVE2.pm get_pve_lock, and the logs of its regression
+ * tests), pve-cluster 9.1.
  */
 export const proxmox = platform({
   name: "proxmox",
@@ -72,7 +77,10 @@ export const proxmox = platform({
   },
 });
 
-/** It releases its lock, but its guests are not moved before the fence delay is over. */
+/**
+ * Returns the steps of a graceful power-off. The node releases its lock, but its guests move only after the fence
+ * delay.
+ */
 function poweredOff({ nodes, shutdownPolicy, shutdown }: Settings, start: readonly Step[]): Step[] {
   if (shutdownPolicy === "migrate") return [{ name: "migrated", law: immediate(), ends: "both" }];
   const left: Step = { name: "shutdown", law: deterministic({ value: shutdown }), ends: "detected" };
@@ -81,11 +89,11 @@ function poweredOff({ nodes, shutdownPolicy, shutdown }: Settings, start: readon
 }
 
 function fenced({ struck }: Settings): Step[] {
-  // The others try for the master's lock each second, and who gets it counts the fence delay anew.
+  // The other nodes try to acquire the master's lock every second, and the winner restarts the fence delay.
   const asked = struck === "master" ? uniform({ from: FENCE_DELAY + 1, to: FENCE_DELAY + 2 }) : NEXT_ROUND;
   return [
     { name: "lock expires", law: deterministic({ value: LOCK - WATCHDOG }) },
-    // One round asks that the expired lock be removed, and the next takes it.
+    // One round requests removal of the expired lock, and the next acquires it.
     { name: "unlock asked", law: asked },
     { name: "lock taken", law: deterministic({ value: ROUND }) },
   ];

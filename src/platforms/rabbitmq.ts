@@ -23,20 +23,29 @@ type Settings = z.output<typeof settings>;
 
 const { refusesTime } = rulesFrom<Settings>("RabbitMQ 4.2, rabbit.schema: non_zero_positive_integer");
 
-/** Ra's election timeouts: after the leader's process has ended, and after its connection has closed or a vote was split. */
+/**
+ * Ra's election timeouts: the first applies after the leader's process exits, the second after its connection closes or
+ * a vote is split.
+ */
 const REALLY_SHORT = uniform({ from: 0, to: 0.1 });
 const SHORT = uniform({ from: 0.1, to: 0.6 });
-/** A node is overdue one and a half heartbeats of 0.1 s after its last one, which is half a heartbeat old on average. */
+/**
+ * A node is overdue 1.5 heartbeats of 0.1 s after its last one, which is on average half a heartbeat old at the fault.
+ */
 const OVERDUE = deterministic({ value: 0.1 });
-/** Erlang closes the connection to a silent node after about net_ticktime, 60 s: a detector slower than this would come too late. */
+/**
+ * Erlang closes the connection to an unresponsive node after about net_ticktime (60 s), so a slower failure detector
+ * would fire too late.
+ */
 const LONGEST_POLL = 30;
 
 /**
- * A quorum queue of RabbitMQ, whose leader is lost. Followers have no timer running while all is well. They hear at once of a process
- * that ends or a connection that closes, so a stop, which hands nothing over, and a kill cost less than a second. A silent node is
- * missed at the next poll of the failure detector; then they wait a whole poll interval more, and up to a second, in case it comes back.
- * Sources: rabbitmq/ra 2.17 and later ra_server_proc.erl (follower, election_timeout_action), ra_server.erl (process_pre_vote);
- * rabbitmq/aten 0.6 aten_detector.erl, aten_detect.erl.
+ * Failover model of a RabbitMQ quorum queue that loses its leader. Followers run no election timer while the leader is
+ * healthy. They learn at once of a process exit or a closed connection, so a kill or a stop (which transfers nothing)
+ * costs less than a second. An unresponsive node is detected at the failure detector's next poll. Followers then wait
+ * another poll interval plus up to a second, in case it returns.
+ * Sources: rabbitmq/ra 2.17 and later ra_server_proc.erl (follower, election_timeout_action), ra_server.erl
+ * (process_pre_vote); rabbitmq/aten 0.6 aten_detector.erl, aten_detect.erl.
  */
 export const rabbitmq = platform({
   name: "rabbitmq",
@@ -77,7 +86,10 @@ export const rabbitmq = platform({
   },
 });
 
-/** @throws RangeError when the detector is too slow to be the one that decides. */
+/**
+ * Returns the time from the fault until a follower campaigns.
+ * @throws RangeError if the failure detector is so slow that net_ticktime would fire first.
+ */
 function untilCampaign({ pollInterval }: Settings, fault: FaultKind): Law {
   if (pollInterval > LONGEST_POLL)
     throw new RangeError(

@@ -29,10 +29,10 @@ const { refusesTime, usesTime } = rulesFrom<Settings>("a range of times; the ser
 const NOT_SLOWER = "an ordered failover takes no longer than an unplanned one";
 
 /**
- * A database that its provider runs: it states how long a failover takes, not how it is done. All of it counts as detection, and
- * any time within the range is taken to be as probable as any other. A killed database process and a lost host or zone are told
- * alike. Nobody outside knows after how long it decides: for a fault that ends, `patience` stands for that.
- * A stop is a failover that somebody ordered, which needs no detection.
+ * Defines a managed database whose provider publishes how long a failover takes, but not how it works. The time is
+ * uniform over the published range, and all of it counts as detection. A killed database process and a lost host or
+ * zone are treated alike. The time at which the provider decides to fail over is unknown, so `patience` stands in for
+ * it with transient faults. A stop is a requested failover, which needs no detection.
  */
 const stated = <const Name extends string>(
   name: Name,
@@ -59,7 +59,7 @@ const stated = <const Name extends string>(
       affected: "all clients of the endpoint that takes writes",
       oldLeader: "is made the standby, or replaced; the endpoint stays where it is",
     }),
-    /** @throws RangeError when the range is none. */
+    /** @throws RangeError if `from` exceeds `to`. */
     incident(settings, fault, lasts) {
       const { from, to, patience } = settings;
       if (!(from <= to)) throw new RangeError(`a failover from ${from} s to ${to} s: from must not be the longer`);
@@ -74,8 +74,8 @@ const stated = <const Name extends string>(
   });
 
 /**
- * Duration of an ordered failover. Without measurements it is the unplanned one less its detection.
- * @throws RangeError when orderedFrom exceeds orderedTo.
+ * Returns the duration of a requested failover. Without measurements, it is that of an unplanned one minus detection.
+ * @throws RangeError if `orderedFrom` exceeds `orderedTo`.
  */
 function orderedDuration({ from, to, patience, orderedFrom, orderedTo }: Settings): Law {
   const detection = Math.min(patience, from);
@@ -84,7 +84,7 @@ function orderedDuration({ from, to, patience, orderedFrom, orderedTo }: Setting
   return rangeOf("ordered", { orderedFrom: shortest, orderedTo: longest });
 }
 
-/** RDS Multi-AZ, an instance with its standby. Source: Amazon RDS user guide, Multi-AZ. */
+/** Failover model of an RDS Multi-AZ instance with its standby. Source: Amazon RDS user guide, Multi-AZ. */
 export const rds = stated("rds", {
   diskFull: { does: "the standby is as full: the instance waits for more storage" },
   diskSlow: { as: "freeze", does: "a primary that does not respond is failed over" },
@@ -95,7 +95,7 @@ export const rds = stated("rds", {
   },
 });
 
-/** Aurora with a replica, whose endpoint moves by DNS within the time stated. */
+/** Failover model of Aurora with a replica. The published failover time includes moving the endpoint by DNS. */
 export const aurora = stated(
   "aurora",
   anyDisk({

@@ -32,34 +32,42 @@ const rules: readonly SettingRule<Settings>[] = [
 ];
 
 interface RedisClusterWorld extends World {
-  /** Of each lost master: those that hold it for failing, and elections that its replica has lost. */
+  /** Per lost master: how many masters flag it PFAIL, and how many elections its replica has lost. */
   readonly failing: Int32Array;
   readonly defeats: Int32Array;
-  /** Replicas that have taken over. */
+  /** Number of replicas that have been promoted. */
   readonly promoted: Int32Array;
-  /** 1 while the epoch of an election has not reached the other replicas. */
+  /** 1 while the epoch of an election has not yet reached the other replicas. */
   readonly spreading: Int32Array;
 }
 
 const Activity = { PING: 0, TIMEOUT: 1, GOSSIP: 2, ELECTION: 3, VOTE: 4, RETRY: 5, SPREAD: 6 } as const;
-/** Until all know of a new epoch: assumed, so that 20 of 60 masters lost collide about as often as in redis issue 3770. */
+/**
+ * Time for a new epoch to reach all nodes. Assumed, so that with 20 of 60 masters lost, elections collide about as
+ * often as in redis issue 3770.
+ */
 const EPOCH_SPREADS = deterministic({ value: 0.003 });
 /** clusterCron runs ten times a second. */
 const CRON = 0.1;
-/** cluster_legacy.c: the replica waits 500 ms and up to 500 ms more; the one with the newest data waits no longer. */
+/**
+ * The replica waits 500 ms plus a random delay of up to 500 ms. The one with the newest data has no further delay
+ * (cluster_legacy.c).
+ */
 const ELECTION_DELAY = uniform({ from: 0.5, to: 1 + CRON });
-/** Asking the masters and taking over their votes: a round trip at the next cron, assumed. */
+/** Time to request and count the masters' votes. Assumed to be a round trip at the next cron run. */
 const VOTES = uniform({ from: 0, to: CRON });
 
 /**
- * Redis Cluster, one of whose masters is lost. Every node pings another each second, and whoever it has not heard for
- * half the node timeout: a master holds it for failing when a ping has stayed unanswered for the node timeout. Gossip
- * carries that to the other masters, each packet all who are suspected; with a majority of them it has failed, and its replica asks
- * for their votes, unless it had been away from its master for too long. A killed process is found like a silent one: a refused
- * connection leaves no ping without an answer.
- * Of several that are lost at once none is declared unless a majority lives. Masters vote once in an epoch, so of two replicas that ask at
- * the same moment one must try again, four node timeouts later (redis issues 1868, 3770, 5857). The service is restored with the last.
- * Source: redis 8 cluster_legacy.c (clusterCron, clusterSendPing, markNodeAsFailingIfNeeded, clusterHandleSlaveFailover).
+ * Failover model of a Redis Cluster that loses a master. Each node pings one other node per second, and any node it has
+ * not heard from for half the node timeout. A master flags a node PFAIL when a ping has gone unanswered for the node
+ * timeout. Gossip spreads this, with every packet listing all suspected nodes. Once a majority of masters agree, the
+ * node is FAIL, and its replica requests their votes unless it was disconnected from its master for too long. A killed
+ * process is detected no sooner than an unresponsive one.
+ * If several masters are lost at once, none is declared failed unless a majority survives. Masters vote once per epoch,
+ * so if two replicas ask at the same moment, one must retry four node timeouts later (redis issues 1868, 3770, 5857).
+ * Service is restored with the last promotion.
+ * Source: redis 8 cluster_legacy.c (clusterCron, clusterSendPing, markNodeAsFailingIfNeeded,
+ * clusterHandleSlaveFailover).
  */
 export const redisCluster = platform({
   name: "redis-cluster",
@@ -82,23 +90,27 @@ export const redisCluster = platform({
   incident: masterLost,
 });
 
-/** repl-ping-replica-period, seconds. */
+/** repl-ping-replica-period, in seconds. */
 const REPL_PING = 10;
 
-/** Seconds from an election that was lost to the next (auth_retry_time). */
+/** Returns the seconds from a lost election to the next attempt (auth_retry_time). */
 const retryTime = (nodeTimeout: number): number => Math.max(4, 4 * nodeTimeout);
 
-/** clusterHandleSlaveFailover: a replica whose data are older than that never asks for votes. */
+/** Returns whether the replica's data is too old for it to request votes (clusterHandleSlaveFailover). */
 const isTooOld = ({ replicaAway, validityFactor, nodeTimeout }: Settings, defeats: number): boolean =>
   validityFactor > 0 && replicaAway + defeats * retryTime(nodeTimeout) > REPL_PING + validityFactor * nodeTimeout;
 
-/** @throws RangeError when more masters are lost than there are, or there are fewer nodes than masters with a replica. */
+/**
+ * Builds the incident in which `lost` masters fail at once.
+ * @throws RangeError if more masters are lost than exist, or there are too few nodes for each lost master to have a
+ * replica.
+ */
 function masterLost(settings: Settings): Model<RedisClusterWorld> {
   const { masters, lost, nodes, nodeTimeout } = settings;
   if (lost > masters) throw new RangeError(`${lost} masters cannot be lost of ${masters}`);
   if (!(nodes >= masters + lost)) throw new RangeError(`${nodes} nodes leave ${masters} masters without a replica`);
   const need = majority(masters);
-  // Each master that lives watches each that is lost.
+  // Each surviving master monitors each lost one.
   const watches = (masters - lost) * lost;
   const layout = layOut([
     { name: "shard", size: lost, fields: { failing: "value", defeats: "value" } },
@@ -109,7 +121,7 @@ function masterLost(settings: Settings): Model<RedisClusterWorld> {
   const inTurn = Math.min(nodeTimeout / 2, nodes - 1);
   const ping = uniform({ from: 0, to: inTurn });
   const timeout = uniform({ from: nodeTimeout, to: nodeTimeout + CRON });
-  // Two masters speak to one another when either's turn comes, however many nodes there are.
+  // Two masters exchange gossip whenever either one pings the other, however many nodes there are.
   const gossip = uniform({ from: 0, to: inTurn / 2 });
 
   function stand(shard: number, world: RedisClusterWorld, declare: Declare): void {

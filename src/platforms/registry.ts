@@ -38,7 +38,7 @@ import { vsphere } from "./vsphere.js";
 import { windows } from "./windows.js";
 import { zookeeper } from "./zookeeper.js";
 
-/** Every cluster software that can be struck by a fault, in the order in which people are told of them. */
+/** All supported platforms, in the order in which they are listed to users. */
 const ALL = [
   ...[etcd, consul, zookeeper, kafka, mongodb, vault, nomadServers, elasticsearch, rabbitmq, nats, cockroachdb],
   ...[patroni, repmgr, innodbCluster, galera, sentinel, redisCluster, cassandra],
@@ -52,13 +52,15 @@ type Known = (typeof ALL)[number];
 
 export type Platform = Known["name"];
 
-/** The platforms by the names that `--platform` has for them. */
+/** Platform definitions by their `--platform` name. */
 export const PLATFORMS = Object.fromEntries(ALL.map((one) => [one.name, one])) as unknown as {
   readonly [One in Known as One["name"]]: One;
 };
 
-/** What else people call them, by their names. */
+/** The aliases of each platform, keyed by its name. */
 export const OTHER_NAMES = Object.fromEntries(ALL.map(({ name, otherNames = [] }) => [name, otherNames]));
 
-/** A platform whatever its settings are; they must be its own. */
+/**
+ * Returns a platform's definition without the type of its settings. The caller must pass that platform's own settings.
+ */
 export const platformNamed = (name: Platform): ClusterSoftware<Platform, z.ZodObject, object> => PLATFORMS[name];

@@ -37,24 +37,25 @@ const rules: readonly SettingRule<Settings>[] = [
   ),
 ];
 
-/** The election and the promotion: fitted to measurements of one standby with no log left to replay. */
+/** Time for the election and the promotion. Fitted to measurements of one standby with no WAL left to replay. */
 const PROMOTION = uniform({ from: 0.2, to: 0.6 });
-/** A fast shutdown of the primary, the checks of the switchover command and the promotion: assumed. */
+/** Time for a fast shutdown of the primary, the checks of the switchover command and the promotion. Assumed. */
 const SWITCHOVER = uniform({ from: 2, to: 8 });
 /** Seconds that repmgrd allows a reconnection attempt if conninfo has no connect_timeout (try_primary_reconnect). */
 const ATTEMPT_TIMEOUT = 2;
-/** Seconds until Linux gives up connecting to a silent host (tcp_syn_retries 6). */
+/** Seconds until Linux gives up connecting to an unresponsive host (tcp_syn_retries 6). */
 const TCP_CONNECT_TIMEOUT = 127;
 
 /**
- * repmgr's daemon beside each standby. When the primary does not answer it tries again so many times, an interval apart, and a host that
- * answers nothing costs each attempt its connect timeout too. Where conninfo has none the attempts get 2 s, and only the first look
- * waits for TCP, or for ever if the primary is frozen. Then the standbys
- * elect one of them, whose promote command looks for a primary once more, and leaves one that is back in its place. A primary that is stopped
- * looks like a killed one: only a switchover hands over. Left out: the query that follows each look has no time-out, so a primary that
- * freezes just then holds the daemon up for as long as it is frozen.
- * Sources: repmgr 5.5 repmgrd-physical.c (try_primary_reconnect, do_election), repmgr-action-standby.c (do_standby_promote),
- * repmgr.conf.sample; repmgr issues 47, 140, 174.
+ * Failover model of repmgrd, which runs next to each standby. When the primary does not respond, it makes
+ * reconnect_attempts further attempts, reconnect_interval apart. With an unresponsive host, each attempt also takes the
+ * connect timeout. If conninfo has none, the attempts get 2 s, and only the first check waits for TCP, or forever if
+ * the primary is frozen. The standbys then elect one of them. Its promote command checks for a primary once more and
+ * leaves one that has returned in place. A stopped primary looks like a killed one, and only a switchover hands over.
+ * Not modeled: the query after each check has no timeout, so a primary that freezes at that moment blocks the daemon
+ * for as long as it is frozen.
+ * Sources: repmgr 5.5 repmgrd-physical.c (try_primary_reconnect, do_election), repmgr-action-standby.c
+ * (do_standby_promote), repmgr.conf.sample; repmgr issues 47, 140, 174.
  */
 export const repmgr = platform({
   name: "repmgr",

@@ -32,7 +32,7 @@ const { refusesTime, usesTime } = rulesFrom<Settings>(
   "Redis 2.8 to 7.4, src/sentinel.c: sentinelHandleConfiguration (atoi; negative or zero time parameter)",
 );
 
-/** A quorum of more sentinels than there are is taken, and never reached. */
+/** Sentinel accepts a quorum larger than the number of sentinels, and then never reaches it. */
 const rules: readonly SettingRule<Settings>[] = [
   refusesTime("downAfter", atLeast(0.001), "down-after-milliseconds must be 1 at least"),
   usesTime("downAfter", cut(1000), "it counts in whole milliseconds"),
@@ -40,16 +40,20 @@ const rules: readonly SettingRule<Settings>[] = [
   usesTime("failoverTimeout", cut(1000), "it counts in whole milliseconds"),
 ];
 
-/** From SENTINEL FAILOVER until that sentinel names the new master: a few ticks and the next INFO. Fitted to Valkey 9.1.0. */
+/**
+ * Time from SENTINEL FAILOVER until that sentinel reports the new master: a few ticks and the next INFO. Fitted to
+ * Valkey 9.1.0.
+ */
 const FORCED_FAILOVER = uniform({ from: 1.05, to: 1.25 });
 
 /**
- * Redis Sentinel. Everything happens at the ticks of each sentinel's timer, whose frequency is drawn anew at every
- * tick, so that no two keep step. A master whose PING stays unanswered is subjectively down; asked, the others say
- * whether they agree; with a quorum it is objectively down, and the first to see so has the votes of all it
- * reaches: messages take no time here, so that two candidates at once, a few trials in a hundred, do not occur.
- * With too few votes the candidate waits for more, and then all who voted are barred (`SentinelElection`).
- * When the new master serves, clients that ask a sentinel are still sent to the old one, until an INFO has shown the promotion.
+ * Failover model of Redis Sentinel. Everything happens on the ticks of each sentinel's timer, whose frequency is
+ * redrawn at every tick to desynchronize them. A master that leaves a PING unanswered is subjectively down (SDOWN). The
+ * sentinel asks the others, and with a quorum the master is objectively down (ODOWN). The first sentinel to see ODOWN
+ * gets the votes of all those it reaches. Messages take no time here, so simultaneous candidates (a few percent of real
+ * trials) do not occur. With too few votes the candidate waits for more, after which all voters are blocked from
+ * retrying (see `SentinelElection`). Once the new master serves, sentinels still send clients to the old one until an
+ * INFO reply shows the promotion.
  * Sources: redis 7.0 src/sentinel.c (constants at its top, sentinelTimer, sentinelReconnectInstance,
  * sentinelSendPeriodicCommands, sentinelCheckSubjectivelyDown, sentinelAskMasterStateToOtherSentinels,
  * sentinelStartFailover, sentinelFailoverStateMachine).
@@ -70,7 +74,7 @@ export const sentinel = platform({
     names: Array.from({ length: sentinels }, (_, i) => `sentinel-${i + 1}`),
     faults: ["kill", "freeze"],
   }),
-  // One sentinel alone that holds the master for down starts nothing.
+  // SDOWN on a single sentinel does not start a failover.
   decidedAt: [Mark.CAMPAIGN],
   disk: () => ({
     ...anyDisk({

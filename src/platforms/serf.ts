@@ -23,25 +23,29 @@ const settings = block({
 });
 type Settings = z.output<typeof settings>;
 
-/** memberlist takes whatever it is given: hashicorp/memberlist 0.5, config.go and newMemberlist check none of these. */
+/**
+ * memberlist accepts any value: config.go and newMemberlist of hashicorp/memberlist 0.5 validate none of these
+ * settings.
+ */
 const rules: readonly SettingRule<Settings>[] = [];
 
 interface SerfWorld extends World {
-  /** Members that suspect the lost one. */
+  /** Number of members that suspect the lost one. */
   readonly suspect: Int32Array;
   readonly declared: Int32Array;
-  /** Of each number of others that agree: 1 = the time that is then borne has passed. */
+  /** Indexed by the number of confirmations: 1 once the suspicion timeout for that number has passed. */
   readonly passed: Int32Array;
 }
 
 const Activity = { PROBE: 0, SUSPECT: 1, PATIENCE: 2 } as const;
 
 /**
- * memberlist's SWIM with Lifeguard, by which Consul, Nomad and Serf find lost members and take their services out. Each
- * member goes through the others in a shuffled round, one a probe interval. The first that gets no answer, direct or
- * indirect, suspects; alone it bears that long, and the less the more agree: with suspicion_mult − 2 of them the least.
- * Nobody learns anything from a refused connection. A member that leaves says so; an agent that is stopped (SIGTERM) does that only
- * if told to.
+ * Failure detection model of memberlist, by which Consul, Nomad and Serf detect lost members and remove their services.
+ * It implements SWIM (Das, Gupta and Motivala, 2002) with Lifeguard (Dadgar, Phillips and Currey, 2018). Each member
+ * probes the others in shuffled round-robin order, one per probe interval. The first to get no direct or indirect ack
+ * suspects the member. The suspicion timeout starts at its maximum and shrinks with each confirmation, reaching its
+ * minimum at suspicion_mult − 2 of them. A refused connection gives no information. A leaving member announces it, but
+ * an agent stopped with SIGTERM leaves only if configured to.
  * Sources: hashicorp/memberlist config.go (DefaultLANConfig), state.go (probeNode, suspectNode), suspicion.go.
  */
 export const serf = platform({
@@ -59,15 +63,18 @@ export const serf = platform({
     fault === "stop" && settings.leaves ? inSteps([{ name: "leave", law: LEAVE, ends: "both" }]) : memberLost(settings),
 });
 
-/** A leave spreads by gossip, a round each 200 ms: assumed to take a few. */
+/** Time for a leave to spread by gossip. Assumed to take a few rounds of 200 ms. */
 const LEAVE = uniform({ from: 0.2, to: 1 });
 
-/** @throws RangeError when fewer than three members leave nobody to ask. */
+/**
+ * Builds the incident in which one member stops responding.
+ * @throws RangeError if there are fewer than three members, which indirect probes need.
+ */
 function memberLost({ members, probe, suspicionMult, maxMult }: Settings): Model<SerfWorld> {
   if (!(members >= 3)) throw new RangeError(`probes are indirect too, so it takes 3 members, not ${members}`);
   const probers = members - 1;
   const least = suspicionMult * Math.max(1, log(members) / Math.LN10) * probe;
-  // suspectNode: where too few others are left to agree, the least time is borne from the start.
+  // If too few members are left to confirm, the minimum timeout applies from the start (suspectNode).
   const agree = members - 2 < suspicionMult - 2 ? 0 : Math.max(0, suspicionMult - 2);
   const layout = layOut([
     { name: "pool", size: 1, fields: { suspect: "value", declared: "value" } },
@@ -111,7 +118,7 @@ function memberLost({ members, probe, suspicionMult, maxMult }: Settings): Model
   });
 }
 
-/** Its services are taken out of the catalogue at once. */
+/** Declares the member dead, which removes its services from the catalog at once. */
 function dead(world: SerfWorld, declare: Declare): void {
   world.declared[0] = 1;
   declare.mark(Mark.DETECTED, 0);
@@ -119,7 +126,8 @@ function dead(world: SerfWorld, declare: Declare): void {
 }
 
 /**
- * suspicion.go remainingSuspicionTime: from the most to the least by the logarithm of those who agree (there cut to whole milliseconds).
+ * Returns the suspicion timeout, which falls from `max` to `min` with the logarithm of the number of confirmations
+ * (suspicion.go remainingSuspicionTime, which also truncates it to milliseconds).
  */
 function patience(others: number, agree: number, least: number, most: number): number {
   if (agree === 0) return least;

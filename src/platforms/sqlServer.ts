@@ -27,7 +27,10 @@ const settings = block({
 });
 type Settings = z.output<typeof settings>;
 
-/** The failover cluster below, which asks the group at each heartbeat whether it is alive. */
+/**
+ * Returns the settings of the underlying Windows failover cluster, which runs the group's LooksAlive check at each
+ * heartbeat.
+ */
 const clusterOf = (settings: Settings): z.output<typeof windows.settings> => ({
   ...settings,
   role: "service",
@@ -49,11 +52,14 @@ const rules: readonly SettingRule<Settings>[] = [
 ];
 
 /**
- * An Always On availability group on a Windows failover cluster, which meets a lost or drained node as it does for any role. A server that
- * stands still loses its lease or misses its health reports. A group that has failed on a healthy node is first tried there again, so a
- * server that is back by then stays primary, though its databases went offline. Left out: the limit on failovers within six hours.
- * Sources: learn.microsoft.com, "Mechanics and guidelines of lease, cluster, and health check timeouts" (a lease lives half of
- * LeaseTimeout); SQL Server support blog, "How It Works: SQL Server AlwaysOn Lease Timeout" (renewed each quarter of it).
+ * Failover model of an Always On availability group on a Windows failover cluster, which handles a lost or drained node
+ * as it does for any role. A frozen server loses its lease or misses its health reports. A group that fails on a
+ * healthy node is first restarted there, so a server that is back by then stays primary, although its databases went
+ * offline.
+ * Not modeled: the limit on failovers within six hours.
+ * Sources: learn.microsoft.com, "Mechanics and guidelines of lease, cluster, and health check timeouts" (a lease lives
+ * half of LeaseTimeout); SQL Server support blog, "How It Works: SQL Server AlwaysOn Lease Timeout" (renewed every
+ * quarter of it).
  */
 export const sqlServer = platform({
   name: "sql-server",
@@ -93,7 +99,10 @@ export const sqlServer = platform({
   },
 });
 
-/** sp_server_diagnostics reports each third of the timeout; three reports may be missed, at level 1 five. */
+/**
+ * Returns the step that detects a frozen server. sp_server_diagnostics reports every third of the timeout, and three
+ * reports may be missed (five at level 1).
+ */
 function unresponsive({ lease, healthCheck, level }: Settings): Step {
   const [report, missed] = [healthCheck / 3, level === 1 ? 5 : 3];
   const reports = uniform({ from: (missed - 1) * report, to: missed * report });

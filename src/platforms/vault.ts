@@ -40,23 +40,29 @@ const rules: readonly SettingRule<Settings>[] = [
   refusesTime("sessionTtl", atMost(86_400), "the TTL of a session must be a day at most"),
 ];
 
-/** A standby becomes active: it reads its keys, mounts and leases. Fitted to an empty Vault 2.0.1; many mounts take longer. */
+/**
+ * Time for a standby to become active and read its keys, mounts and leases. Fitted to an empty Vault 2.0.1. Many mounts
+ * take longer.
+ */
 const ACTIVATION = uniform({ from: 0.2, to: 0.9 });
-/** Consul gives a lock whose session ended to nobody for so long (lock-delay), and standbys ask for it again every 5 s (api/lock.go). */
+/** After a session ends, Consul withholds its lock for the lock-delay. Standbys retry every 5 s (api/lock.go). */
 const LOCK_DELAY = deterministic({ value: 15 });
 const LOCK_RETRY = uniform({ from: 0, to: 5 });
-/** One that is stopped seals itself before it hands over. Fitted to Vault 2.0.1. */
+/** Time for a stopping server to seal itself and hand over. Fitted to Vault 2.0.1. */
 const HANDOVER = deterministic({ value: 0.45 });
-/** Seconds until gRPC gives a silent server up: a ping after two heartbeats of 5 s, and 20 s for its answer. */
+/**
+ * Seconds until gRPC gives up on an unresponsive server: a ping after two heartbeats of 5 s, and 20 s for the reply.
+ */
 const KEEPALIVE = 30;
 const ROUND_TRIP = 0.001;
 
 /**
- * Vault, of whose servers one is active. With integrated storage it is the leader of hashicorp/raft, as among Consul's servers. With its
- * lock in Consul the session of a killed one lives for twice its TTL after the last renewal, of which there are two in a TTL; then the
- * lock-delay passes. One that is stopped in good order gives either back.
- * Sources: hashicorp/vault physical/raft/raft.go (RaftLock), physical/consul/consul.go (LockWith); hashicorp/consul api/lock.go; vault
- * issue 308: 30 s and some, 40 s seen.
+ * Failover model of Vault, in which one server is active. With integrated storage, the active server is the
+ * hashicorp/raft leader, elected as in Consul. With the lock in Consul, a killed server's session lasts for twice its
+ * TTL after the last renewal (there are two per TTL), and then the lock-delay applies. A server that shuts down
+ * gracefully releases the leadership or the lock.
+ * Sources: hashicorp/vault physical/raft/raft.go (RaftLock), physical/consul/consul.go (LockWith); hashicorp/consul
+ * api/lock.go; vault issue 308: a little over 30 s expected, 40 s observed.
  */
 export const vault = platform({
   name: "vault",
@@ -91,15 +97,19 @@ export const vault = platform({
 });
 
 /**
- * A standby cannot become active while a request that it has forwarded is under way (vault/request_forwarding.go,
- * requestForwardingConnectionLock): until the silent server is given up, or is back. Clients that give up sooner would free it sooner.
+ * Returns the wait for a forwarded request. A standby cannot become active while one is in flight
+ * (vault/request_forwarding.go, requestForwardingConnectionLock), that is, until the unresponsive server times out or
+ * returns. Clients with shorter timeouts would release it sooner.
  */
 const forwarded = (lasts = KEEPALIVE): Awaited => ({
   underWay: deterministic({ value: Math.min(KEEPALIVE, lasts) }),
   timeout: immediate(),
 });
 
-/** It is renewed twice in a TTL. The lock-delay is a step of its own, as the loss is known before it. */
+/**
+ * Returns the time from the fault until the Consul session ends. It is renewed twice per TTL. The lock-delay is a
+ * separate step, because the loss is detected before it.
+ */
 function sessionLeft({ sessionTtl: ttl }: Settings, fault: FaultKind): Law {
   const { lives, sessionEnds } = leaseOf({ store: "consul", ttl, serfHealth: true, lockDelay: 0 }, fault);
   const expires = uniform({ from: lives - ttl / 2, to: lives });

@@ -34,23 +34,29 @@ const rules: readonly SettingRule<Settings>[] = [
   refusesTime("ioInterval", rounded(1), "das.iostatsInterval is a whole number of seconds"),
 ];
 
-/** Placing and powering on the machines of a failed host: assumed. */
+/** Time to place and power on the VMs of a failed host. Assumed. */
 const PLACEMENT = uniform({ from: 2, to: 10 });
 
-/** By so much later a host is given up that could still be heard in a datastore: 18 s instead of 15 (D. Epping, vSphere HA Deepdive). */
+/**
+ * Extra seconds before a host is declared dead when datastore heartbeats are checked: 18 s instead of 15 (D. Epping,
+ * vSphere HA Deepdive).
+ */
 const DATASTORES = 3;
-/** From the loss of the primary host to the first restart: the others elect a new one, which looks at all hosts anew (the same). */
+/**
+ * Seconds from the loss of the primary host to the first restart. The other hosts elect a new primary, which rechecks
+ * all hosts (D. Epping, vSphere HA Deepdive).
+ */
 const NEW_PRIMARY = 35;
 
 /**
- * vSphere HA restarts virtual machines: those of a failed host elsewhere, and, where VM monitoring is turned on, one in place whose
- * guest gives no heartbeat and has read, written and sent nothing for two minutes. Without it nobody restarts a guest that is stuck.
- * A node of the design is a host with its machine. A partition with storage heartbeats left, and the isolation response (leave
- * powered on by default), restart nothing.
- * Sources: vSphere availability guides (heartbeats every second, host failed after 15 s without them and without an answer to pings;
- * VM and application monitoring: disabled, failure interval 30 s, das.iostatsInterval 120 s), 6.0 to 8.0. A host that enters
- * maintenance mode has its machines moved to others while they run (vSphere resource management, "Using Maintenance Mode"; vMotion,
- * "without service interruption").
+ * Failover model of vSphere HA, which restarts the VMs of a failed host elsewhere. With VM monitoring enabled, it also
+ * resets in place a VM that sends no guest heartbeat and has had no disk or network I/O for two minutes. Without it, a
+ * hung guest is never restarted. A node of the design is a host with its VM. Nothing is restarted in a partition with
+ * working datastore heartbeats, or by the default isolation response (leave powered on). A host that enters maintenance
+ * mode migrates its VMs live.
+ * Sources: vSphere availability guides 6.0 to 8.0 (heartbeats every second, host failed after 15 s without heartbeats
+ * or ping replies; VM and application monitoring: disabled, failure interval 30 s, das.iostatsInterval 120 s); vSphere
+ * resource management, "Using Maintenance Mode"; vMotion, "without service interruption".
  */
 export const vsphere = platform({
   name: "vsphere",
@@ -76,12 +82,16 @@ export const vsphere = platform({
   incident: (settings, fault) => inSteps(stepsOf(settings, fault)),
 });
 
-/** @throws RangeError when a host would fail between two of its heartbeats, or boot takes no range. */
+/**
+ * Returns the recovery steps for a fault.
+ * @throws RangeError if a host would be declared failed between two heartbeats, or `bootFrom` is not less than
+ * `bootTo`.
+ */
 function stepsOf(settings: Settings, fault: FaultKind): Step[] {
   const { heartbeat, hostFailed, monitoring, guestFailed, ioInterval, bootFrom, bootTo } = settings;
   if (!(hostFailed > heartbeat)) throw new RangeError(`hostFailed (${hostFailed} s) must be longer than a heartbeat`);
   if (!(bootFrom < bootTo)) throw new RangeError(`bootFrom (${bootFrom} s) must be less than bootTo (${bootTo} s)`);
-  // The machines go on where they are: the service is up for whoever reaches them, and nobody restarts it.
+  // The VMs keep running in place. The service is up for clients that reach them, and nothing restarts it.
   if (fault === "partition" || fault === "linkDown") return [];
   const boot: Step = { name: "boot", law: uniform({ from: bootFrom, to: bootTo }), ends: "restored" };
   if (fault !== "hostLoss") {

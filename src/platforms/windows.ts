@@ -35,16 +35,17 @@ const rules: readonly SettingRule<Settings>[] = [
   refusesTime("looksAlive", atLeast(0.01), "LooksAlivePollInterval of a resource must be at least 10 ms"),
 ];
 
-/** Regroup: the nodes that are left agree who they are. Assumed. */
+/** Time for the remaining nodes to agree on the new membership (regroup). Assumed. */
 const REGROUP = uniform({ from: 0.5, to: 2 });
 
 /**
- * Windows Server Failover Clustering. A node that misses its heartbeats is removed, the others regroup and, with
- * quorum, bring its roles online. The death of the process alone is found by the resource's LooksAlive poll, and it is
- * restarted where it was. A node that stops moves its roles first. The virtual machines of a node that is gone wait: it counts as
- * isolated, and they may still run.
+ * Failover model of Windows Server Failover Clustering. A node that misses its heartbeats is removed. The others
+ * regroup and, if they have quorum, bring its roles online. If only the process dies, the resource's LooksAlive poll
+ * detects it and it restarts in place. A node that shuts down gracefully moves its roles first. The VMs of a lost node
+ * are not moved at once: the node counts as isolated, and they may still be running.
  * Sources: learn.microsoft.com (SameSubnetDelay, SameSubnetThreshold, LooksAlivePollInterval, resource failure);
- * Windows Server 2016 for the threshold of 10; Failover Clustering blog, "Virtual Machine Compute Resiliency in Windows Server 2016".
+ * Windows Server 2016 for the threshold of 10; Failover Clustering blog, "Virtual Machine Compute Resiliency in Windows
+ * Server 2016".
  */
 export const windows = platform({
   name: "windows",

@@ -37,9 +37,9 @@ const rules: readonly SettingRule<Settings>[] = [
 ];
 
 /**
- * ZooKeeper's fast leader election. Followers of a leader that is killed or stopped see their socket close at once; a silent one is given
- * up syncLimit ticks after its last ping, and it pings all of them together every half tick. Then the election takes
- * its waits of 200 ms and 100 ms whatever the tick.
+ * Failover model of ZooKeeper's fast leader election. If the leader is killed or stopped, followers see their socket
+ * close at once. They give up on an unresponsive leader syncLimit ticks after its last ping, which it sends to all of
+ * them every half tick. The election then has fixed waits of 200 ms and 100 ms, independent of the tick.
  */
 export const zookeeper = platform({
   name: "zookeeper",
@@ -64,7 +64,10 @@ export const zookeeper = platform({
   incident: zooIncident,
 });
 
-/** @throws RangeError when fewer than three servers leave no quorum. */
+/**
+ * Builds the incident in which the ensemble loses its leader.
+ * @throws RangeError if there are fewer than three servers, which leaves no quorum.
+ */
 function zooIncident({ servers, tickTime, syncLimit }: Settings, fault: FaultKind): Model<ZooWorld> {
   if (!Number.isInteger(servers) || servers < 3) throw new RangeError(`a new leader needs 3 servers, not ${servers}`);
   const layout = zooLayout(servers - 1);

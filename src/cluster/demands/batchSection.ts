@@ -5,15 +5,15 @@ import { formatDuration } from "../../input/units/duration.js";
 import { DAY } from "../../input/units/time.js";
 import { section } from "../section.js";
 
-/** Work that begins at set times and has to be done by others. Seconds. */
+/** A batch job that starts on a schedule and has a deadline. Times are in seconds. */
 export interface BatchSpec {
-  /** From one beginning to the next. */
+  /** The time from one start to the next. */
   readonly every: number;
-  /** How long it takes when nothing fails. */
+  /** The run time when nothing fails. */
   readonly takes: number;
-  /** What an outage interrupts begins anew; else it goes on where it was. */
+  /** If true, a job interrupted by an outage restarts from the beginning. Otherwise it resumes. */
   readonly startsOver: boolean;
-  /** From its beginning to when it has to be done. */
+  /** The time from the start by which the job must finish. */
   readonly deadline: number;
 }
 
@@ -31,7 +31,7 @@ const schema = block({
 
 type Document = { readonly batch?: z.output<typeof schema> | undefined };
 
-/** `batch:` of a scenario. */
+/** The `batch:` section of a scenario. */
 export const batch = section({
   schema,
   spec({ batch: written }: Document): BatchSpec | undefined {

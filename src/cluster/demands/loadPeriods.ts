@@ -2,40 +2,45 @@ import { HOUR, MONTH } from "../../input/units/time.js";
 import type { Plant } from "../plant.js";
 import type { LoadSpec } from "../spec.js";
 
-/** How the load goes over day and year: in each turn it takes as many slots all the time, whatever turn of the other it meets. */
+/**
+ * How the load varies over the day and the year. Each is divided into segments, such that the number of slots needed is
+ * constant in every combination of a daily and a yearly segment.
+ */
 export interface LoadPeriods {
-  /** Seconds that each turn of the day lasts, and each turn of the year. */
+  /** The length in seconds of each segment of the day, and of the year. */
   readonly day: readonly number[];
   readonly year: readonly number[];
-  /** At any time (0); then in each turn of the day, and within it in each turn of the year. */
+  /** Entry 0 covers all times. Then follow the daily segments, each split into the yearly segments. */
   readonly periods: readonly Period[];
-  /** The mean demand, as a share of the greatest. */
+  /** The mean demand, as a fraction of the peak. */
   readonly mean: number;
 }
 
 interface Period {
-  /** The hours of the day and the months of the year that it covers, counted from 0. */
+  /** The hours of the day and the months of the year that the period covers, counted from 0. */
   readonly hours: readonly number[];
   readonly months: readonly number[];
-  /** Slots that must be served at all times of it. */
+  /** The number of slots that must be served throughout the period. */
   readonly needed: number;
-  /** The demands there are in it, as shares of the greatest, and which share of its time each takes. */
+  /** The demand levels in the period, as fractions of the peak, and the fraction of its time spent at each. */
   readonly demands: readonly number[];
   readonly times: readonly number[];
 }
 
-/** What products of shares may be off by. */
+/** The tolerance for rounding errors in products of fractions. */
 const ROUNDING = 1e-9;
 
-/** Nodes, or slots, that the stated minimum of a demand takes; at least one. */
+/** Returns the number of nodes or slots needed to serve the minimum fraction of the demand; at least 1. */
 export const nodesFor = ({ minimum, demand, capacityPerNode }: LoadSpec): number =>
   Math.max(1, Math.ceil(((minimum * demand) / capacityPerNode) * (1 - ROUNDING)));
 
-/** Slots that must be served when the load is greatest. */
+/** Returns the number of slots that must be served at peak load. */
 export const neededAtMost = ({ need, hosting, load }: Plant): number =>
   hosting === "each" || !load ? need : Math.max(need, nodesFor(load));
 
-/** How the load of a plant goes; null where it is always the same, or each service has a node of its own. */
+/**
+ * Divides a cluster's load pattern into periods. Returns null if the load is constant or each service has its own node.
+ */
 export function loadPeriods({ load, pattern, hosting, needAlways = 1 }: Plant): LoadPeriods | null {
   if (!load || !pattern || hosting === "each") return null;
   const { hours, months } = pattern;
@@ -63,7 +68,7 @@ export function loadPeriods({ load, pattern, hosting, needAlways = 1 }: Plant): 
   };
 }
 
-/** Numbers going round, put together where neighbours have the same key; the last is a neighbour of the first. */
+/** Groups the indices of a cyclic list into runs of equal keys. The last index is adjacent to the first. */
 function turnsOf(keys: readonly string[]): number[][] {
   const starts = [...keys.keys()].filter((i) => keys[i] !== keys.at(i - 1));
   if (starts.length === 0) return [[...keys.keys()]];
@@ -73,15 +78,18 @@ function turnsOf(keys: readonly string[]): number[][] {
   });
 }
 
-/** Of a period: the share of its time in which less than is asked is done, and how much that is beside the mean demand. */
+/**
+ * The fraction of a period's time in which demand is not fully served, and the unserved demand relative to the mean
+ * demand.
+ */
 export interface Shortfall {
   time: number;
   demand: number;
 }
 
 /**
- * Finds what a period falls short of, where a share `reached` of the requests finds a node that serves and these nodes do as much as
- * `capacity`, a share of the greatest demand.
+ * Computes a period's shortfall, given that a fraction `reached` of the requests reach a serving node and that these
+ * nodes can handle `capacity`, a fraction of the peak demand.
  */
 export function fallShort(
   { periods, mean }: LoadPeriods,

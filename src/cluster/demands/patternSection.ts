@@ -5,7 +5,7 @@ import { section } from "../section.js";
 import type { PricedDocument, PriceProfile } from "./priceProfile.js";
 import { needsDemand } from "./streamSection.js";
 
-/** How the demand goes, as shares of `service.demand`: by hour of the day, by month of the year, and how much it grows a year. */
+/** Demand as fractions of `service.demand`, by hour of the day and month of the year, and its yearly growth. */
 export interface PatternSpec {
   readonly hours: readonly number[];
   readonly months: readonly number[];
@@ -38,10 +38,13 @@ type Whole = {
     | undefined;
 };
 
-/** Seconds for which what waits is followed hour by hour where the busiest one is too much for all nodes. */
+/**
+ * The longest horizon, in seconds, over which a backlog is tracked hour by hour when peak demand exceeds the capacity
+ * of all nodes.
+ */
 const LONGEST = 1000 * 365.25 * 86_400;
 
-/** `pattern:` of a scenario. */
+/** The `pattern:` section of a scenario. */
 export const pattern = section({
   schema,
   reads: ["stream", "service", "horizon"],

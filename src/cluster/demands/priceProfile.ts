@@ -31,10 +31,10 @@ export interface PricedDocument {
   readonly downtimeCost?: { readonly currency: string; readonly profile?: PriceProfile | undefined } | undefined;
 }
 
-/** Does the window leave out part of the week? */
+/** Returns whether the window leaves out part of the week. */
 export const isWeekly = ({ hours, days }: PriceWindow): boolean => hours < 24 || days < 7;
 
-/** The spans of a window in one week, in seconds since the start of work on Monday. */
+/** Returns the spans of a window in one week, in seconds since the start of work on Monday. */
 export function listWeeklySpans({ hours, days }: PriceWindow): [from: number, to: number][] {
   return Array.from({ length: Math.ceil(days) }, (_, day) => [
     day * DAY,
@@ -42,7 +42,10 @@ export function listWeeklySpans({ hours, days }: PriceWindow): [from: number, to
   ]);
 }
 
-/** The fraction of a part of the week that lies in the window. Times are seconds since the start of work on Monday. */
+/**
+ * Returns the fraction of a span of the week that lies in the window. Times are seconds since the start of work on
+ * Monday.
+ */
 export function coverWeekSpan(window: PriceWindow, from: number, to: number): number {
   const covered = sumBy(listWeeklySpans(window), ([start, end]) =>
     Math.max(0, Math.min(to, end) - Math.max(from, start)),
@@ -50,20 +53,20 @@ export function coverWeekSpan(window: PriceWindow, from: number, to: number): nu
   return to > from ? covered / (to - from) : 0;
 }
 
-/** The fraction of a whole week that lies in the window. */
+/** Returns the fraction of a whole week that lies in the window. */
 export const coverWeek = (window: PriceWindow): number => coverWeekSpan(window, 0, WEEK);
 
-/** The price inside a window, as a multiple of the average price of downtime. */
+/** Returns the price inside a window, as a multiple of the average price of downtime. */
 export const priceInside = (window: PriceWindow): number => window.share / (coverWeek(window) * (window.months / 12));
 
-/** The share of the average price that does not depend on the time. */
+/** Returns the share of the average price that does not depend on the time. */
 export const flatShare = ({ windows, byDemand }: PriceProfile): number =>
   windows.reduce((rest, { share }) => rest - share, 1 - byDemand);
 
-/** The arithmetic mean of a list that is not empty. */
+/** Returns the arithmetic mean of a non-empty list. */
 export const average = (values: readonly number[]): number => sum(values) / values.length;
 
-/** The price of downtime when every part of it is at its highest, as a multiple of the average price. */
+/** Returns the price of downtime when every part of it is at its highest, as a multiple of the average price. */
 export function peakPriceFactor(
   profile: PriceProfile,
   pattern: Readonly<Record<"hours" | "months", readonly number[]>> | undefined,

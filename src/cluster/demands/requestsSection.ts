@@ -6,7 +6,7 @@ import { log } from "../../kernel/math/maths.js";
 import { section } from "../section.js";
 import { needsDemand } from "./streamSection.js";
 
-/** Requests that queue for the nodes that serve. Seconds. */
+/** Requests that queue for the serving nodes. Times are in seconds. */
 export type RequestsSpec = Readonly<z.output<typeof schema>>;
 
 const schema = block({
@@ -23,16 +23,16 @@ type Document = {
 
 type Whole = { readonly requests?: RequestsSpec | undefined };
 
-/** Requests a node works on at a time, by Little's law: as many as it answers in the time one takes. */
+/** Returns how many requests a node handles concurrently, by Little's law: its throughput times the service time. */
 export const atATime = (capacityPerNode: number, takes: number): number => Math.round(capacityPerNode * takes);
 
-/** Of times spread as an exponential law has them, 1 of 100 is longer than so many means. */
+/** The 99th percentile of an exponential distribution, as a multiple of its mean. */
 const P99_OF_MEAN = log(100);
 
-/** Requests that all nodes work on at a time, up to which a queue is reckoned soon. */
+/** The highest total concurrency for which the queue can be solved quickly. */
 const MOST_AT_A_TIME = 1_000_000;
 
-/** `requests:` of a scenario. */
+/** The `requests:` section of a scenario. */
 export const requests = section({
   schema,
   reads: ["service"],

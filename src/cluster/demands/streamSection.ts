@@ -3,7 +3,7 @@ import type { Finding } from "../../input/diagnostics/problem.js";
 import { block, duration } from "../../input/document/fields.js";
 import { section } from "../section.js";
 
-/** Work that waits while nobody does it, and has to be caught up with. */
+/** Work that accumulates as a backlog during an outage and must be caught up on. */
 export type StreamSpec = Readonly<z.output<typeof schema>>;
 
 const schema = block({
@@ -17,7 +17,7 @@ type Document = {
   readonly service?: { readonly demand?: number | undefined } | undefined;
 };
 
-/** `stream:` of a scenario. */
+/** The `stream:` section of a scenario. */
 export const stream = section({
   schema,
   reads: ["service"],
@@ -25,7 +25,10 @@ export const stream = section({
   findings: ({ stream: written, service }: Document): Finding[] => needsDemand("stream", written, service),
 });
 
-/** What comes in, and how fast a node works it off, decides how long anything waits. */
+/**
+ * Reports an error if a section is present without `service.demand`. Waiting times depend on the arrival rate and on a
+ * node's capacity.
+ */
 export function needsDemand(section: string, written: unknown, service: Document["service"]): Finding[] {
   if (written === undefined || service?.demand !== undefined) return [];
   const message = "needs to know how much there is to do and how much one node does: service.demand, capacityPerNode";

@@ -4,29 +4,29 @@ import { requirePositive } from "../../kernel/distributions/parameter.js";
 import { log } from "../../kernel/math/maths.js";
 import { withRecipe } from "../../kernel/tasks/recipes.js";
 
-/** A law over whole heartbeats: after how many of them something happens (N ≥ 1). */
+/** The discrete distribution of N ≥ 1, the number of heartbeats until some event. */
 export interface Beats {
-  /** E[N]; +Infinity = never. */
+  /** E[N]; +Infinity if the event never happens. */
   readonly mean: number;
   readonly variance: number;
-  /** −ln P(N > n) for whole n ≥ 0, non-decreasing. */
+  /** The cumulative hazard −ln P(N > n) for integer n ≥ 0. It is non-decreasing. */
   hazardAfter(n: number): number;
-  /** The least n with hazardAfter(n) > hazard; +Infinity = never. */
+  /** Returns the smallest n with `hazardAfter(n)` > `hazard` (the inverse hazard), or +Infinity if there is none. */
   firstPast(hazard: number): number;
 }
 
-/** A law over heartbeats as a law in seconds. */
+/** The distribution of a number of heartbeats, converted to seconds. */
 export interface FalseSuspicion extends Law {
   readonly kind: "falseSuspicion";
-  /** Seconds from one heartbeat to the next. */
+  /** The heartbeat interval in seconds. */
   readonly every: number;
   readonly beats: Beats;
 }
 
 /**
- * The moment of the N-th heartbeat, the first being due `every` seconds from now. Sampling takes one uniform and is
- * monotone in it, so paired runs stay paired.
- * @throws RangeError unless `every` is finite and above zero.
+ * Returns the distribution of the time of the N-th heartbeat, where the first is due in `every` seconds. Sampling uses
+ * one uniform variate and is monotone in it, which preserves common random numbers.
+ * @throws RangeError unless `every` is finite and positive.
  */
 export const lawOfBeats = withRecipe("lawOfBeats", (beats: Beats, every: number): FalseSuspicion => {
   requirePositive("falseSuspicion", "every", every);
@@ -46,13 +46,13 @@ export const lawOfBeats = withRecipe("lawOfBeats", (beats: Beats, every: number)
   };
 });
 
-/** How many heartbeats were due by `age`; the n-th at n·every, exactly. */
+/** Returns how many heartbeats are due by `age`. The n-th is due at exactly n·every. */
 function beatsBy(age: number, every: number): number {
   const n = Math.floor(age / every);
   return (n + 1) * every <= age ? n + 1 : n;
 }
 
-/** What never happens. */
+/** The heartbeat count of an event that never happens. */
 export const never: Beats = {
   mean: Number.POSITIVE_INFINITY,
   variance: Number.POSITIVE_INFINITY,

@@ -1,14 +1,14 @@
-/** Checks of which so many in a row must fail; times in seconds. */
+/** Health checks of which `misses` in a row must fail. Times are in seconds. */
 interface Checks {
-  /** From the end of one to the start of the next. */
+  /** The time from the end of one check to the start of the next. */
   readonly every: number;
   readonly misses: number;
-  /** How long each takes to fail: its timeout where nothing answers, 0 where it is refused. */
+  /** How long a check takes to fail: its timeout if nothing answers, or 0 if it is refused. */
   readonly timeout: number;
-  /** True: `every` runs from start to start, and a check that takes longer holds up the next. */
+  /** If true, `every` is measured from start to start, and a check that takes longer delays the next. */
   readonly fixedRate?: boolean | undefined;
 }
 
-/** Seconds from the start of the first check that fails to the end of the last. */
+/** Returns the seconds from the start of the first failing check to the end of the last. */
 export const checksFailed = ({ every, misses, timeout, fixedRate }: Checks): number =>
   (misses - 1) * (fixedRate ? Math.max(every, timeout) : every + timeout) + timeout;

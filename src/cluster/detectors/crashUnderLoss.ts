@@ -4,15 +4,18 @@ import { uniform } from "../../kernel/distributions/uniform.js";
 import { type LossSetting, runInProgress } from "./falseSuspicion.js";
 
 /**
- * From the crash of a node to its declaration when heartbeats get lost too: (k − J − U)·every, where J losses were already
- * in a row and the crash came at U of a period; the detector waits k periods from the last heartbeat received.
- * Without loss it is k·every − U(0, every).
+ * Returns the distribution of the time from a node's crash to its detection when heartbeats can be lost: (k − J −
+ * U)·every, where J heartbeats in a row were already lost and the crash came a fraction U into a period. The detector
+ * waits k periods from the last heartbeat received. Without loss this is k·every − U(0, every).
  */
 export function crashDetection(setting: LossSetting & { readonly every: number }): Law {
   return detectionAfterRuns(runInProgress(setting), setting.every);
 }
 
-/** The same, given the chance of each number of losses in a row just before the crash, 0 … k − 1. */
+/**
+ * Returns the distribution of the time to detect a crash, given the probability that 0 … k − 1 heartbeats in a row were
+ * lost just before it.
+ */
 export function detectionAfterRuns(runs: readonly number[], every: number): Law {
   const misses = runs.length;
   const parts = runs.map((weight, run) => ({

@@ -4,27 +4,29 @@ import { withRecipe } from "../../kernel/tasks/recipes.js";
 import { type Beats, type FalseSuspicion, lawOfBeats, never } from "./beats.js";
 
 export interface LossSetting {
-  /** Probability that a heartbeat is lost, each by itself, in [0, 1). */
+  /** The independent probability that a heartbeat is lost, in [0, 1). */
   readonly loss: number;
-  /** Heartbeats lost in a row after which the sender is declared dead, ≥ 1. */
+  /** The number of consecutive lost heartbeats after which the sender is declared dead; at least 1. */
   readonly misses: number;
 }
 
 /**
- * From a heartbeat that arrived (or the start) until a living node is falsely declared dead: `misses` losses in a row,
- * by skip-ahead, without playing the heartbeats. `every` is the heartbeat's period in seconds.
- * @throws RangeError unless 0 ≤ loss < 1, misses ≥ 1 is whole, every > 0.
+ * Returns the distribution of the time from a received heartbeat (or the start) until a live node is falsely declared
+ * dead after `misses` consecutive losses. It skips ahead instead of simulating each heartbeat. `every` is the heartbeat
+ * interval in seconds.
+ * @throws RangeError unless 0 ≤ loss < 1, misses is an integer ≥ 1 and every > 0.
  */
 export function falseSuspicionLaw(setting: LossSetting & { readonly every: number }): FalseSuspicion {
   return lawOfBeats(beatsUntilSuspicion(setting), setting.every);
 }
 
 /**
- * N, heartbeats until k losses in a row, each lost with probability p (q = 1 − p).
- * E[N] = (1 − pᵏ)/(q pᵏ), Var N = 1/(q pᵏ)² − (2k + 1)/(q pᵏ) − p/q² (Feller, An Introduction to Probability Theory I,
- * XIII.7). P(N > n) is exact up to a table's end, from the first heartbeat received: sₙ = Σⱼ q pʲ⁻¹ sₙ₋ⱼ, j = 1…k, all
- * terms positive; beyond it falls by the dominant root, sₙ₊₁ = sₙ/(1 + e), to the last digit. The probability to have ended
- * is summed alike beside it, so that tiny ones keep their digits too.
+ * Returns the distribution of N, the number of heartbeats until k in a row are lost, each with probability p (q = 1 −
+ * p). E[N] = (1 − pᵏ)/(q pᵏ) and Var N = 1/(q pᵏ)² − (2k + 1)/(q pᵏ) − p/q² (Feller, An Introduction to Probability
+ * Theory I, XIII.7).
+ * P(N > n) is tabulated exactly by conditioning on the first heartbeat received: sₙ = Σⱼ q pʲ⁻¹ sₙ₋ⱼ, j = 1…k, with all
+ * terms positive. Beyond the table it decays by the dominant root, sₙ₊₁ = sₙ/(1 + e), to full precision. P(N ≤ n) is
+ * summed the same way, so that tiny probabilities keep their precision too.
  */
 export const beatsUntilSuspicion = withRecipe("beatsUntilSuspicion", ({ loss: p, misses: k }: LossSetting): Beats => {
   requireLoss(p);
@@ -47,7 +49,7 @@ export const beatsUntilSuspicion = withRecipe("beatsUntilSuspicion", ({ loss: p,
   };
 });
 
-/** −ln P(N > n) for n = 0 … 16k, 64k when more than 30 % are lost. */
+/** Tabulates −ln P(N > n) for n = 0 … 16k, or up to 64k if more than 30% of heartbeats are lost. */
 function hazardTable(p: number, k: number, row: number): Float64Array {
   const size = (p > 0.3 ? 64 : 16) * k + 1;
   const survival = new Float64Array(size).fill(1, 0, k);
@@ -64,8 +66,8 @@ function hazardTable(p: number, k: number, row: number): Float64Array {
 }
 
 /**
- * e of the dominant root z = 1 + e: the solution of Σⱼ q pʲ⁻¹ ((1 + e)ʲ − 1) = pᵏ, which is e = q pᵏ (1 + e)ᵏ⁺¹ without the
- * false root z = 1/p. Newton's method on a convex increasing function.
+ * Returns e for the dominant root z = 1 + e. It solves Σⱼ q pʲ⁻¹ ((1 + e)ʲ − 1) = pᵏ, which is e = q pᵏ (1 + e)ᵏ⁺¹
+ * without the spurious root z = 1/p, by Newton's method on a convex increasing function.
  */
 function rootExcess(p: number, k: number, row: number): number {
   let e = 0;
@@ -86,8 +88,8 @@ function rootExcess(p: number, k: number, row: number): number {
 }
 
 /**
- * Chance of each number of losses in a row, 0 … k − 1, just before a living node stops: P(J = j) = q pʲ/(1 − pᵏ),
- * the law that holds long after the start.
+ * Returns the steady-state probability that 0 … k − 1 heartbeats in a row were lost just before a live node stops: P(J
+ * = j) = q pʲ/(1 − pᵏ).
  */
 export function runInProgress({ loss: p, misses: k }: LossSetting): number[] {
   const chances = Array.from({ length: k }, (_, j) => (1 - p) * wholePower(p, j));
@@ -95,12 +97,15 @@ export function runInProgress({ loss: p, misses: k }: LossSetting): number[] {
   return chances.map((chance) => chance / sum);
 }
 
-/** Refuses what is not a probability below one. @throws RangeError */
+/**
+ * Checks that `p` is a probability below 1.
+ * @throws RangeError otherwise.
+ */
 export function requireLoss(p: number): void {
   if (!(p >= 0 && p < 1)) throw new RangeError(`loss must be a probability of at least 0 and below 1, not ${p}`);
 }
 
-/** pᵏ for whole k ≥ 0, by multiplication: the same on every engine. */
+/** Returns pᵏ for an integer k ≥ 0. It multiplies repeatedly, so every JavaScript engine gives the same result. */
 export function wholePower(p: number, k: number): number {
   let product = 1;
   for (let i = 0; i < k; i++) product *= p;

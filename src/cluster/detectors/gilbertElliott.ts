@@ -3,39 +3,43 @@ import { type Beats, type FalseSuspicion, lawOfBeats, never } from "./beats.js";
 import { requireLoss } from "./falseSuspicion.js";
 import { phaseBeats, type Walk } from "./phaseBeats.js";
 
-/** A link that is good or bad, and loses heartbeats at a rate of its own in either state (Gilbert 1960, Elliott 1963). */
+/**
+ * A link that is either good or bad, with a separate heartbeat loss rate in each state (Gilbert 1960, Elliott 1963).
+ */
 export interface GilbertElliott {
-  /** Probability of loss while good, in [0, 1), and while bad, in [0, 1]. */
+  /** The loss probability in the good state, in [0, 1), and in the bad state, in [0, 1]. */
   readonly lossGood: number;
   readonly lossBad: number;
-  /** Probability of a change from one heartbeat to the next: good → bad and bad → good, in (0, 1]. */
+  /** The transition probabilities per heartbeat, good → bad and bad → good, in (0, 1]. */
   readonly toBad: number;
   readonly toGood: number;
 }
 
-/** A number for each state of the link. */
+/** One number for each state of a Gilbert–Elliott link. */
 export type Pair = readonly [good: number, bad: number];
 type Matrix = readonly [fromGood: Pair, fromBad: Pair];
 
 /**
- * A link that loses a share of its heartbeats in bursts of `burst` on average: everything while it is bad, nothing else
- * (Gilbert 1960). It leaves the bad state with 1/burst, and enters it so that the share comes out.
- * @throws RangeError unless 0 < share < 1, burst ≥ 1, and the good state lasts a heartbeat at least: share ≤ burst/(burst + 1).
+ * Creates a link that loses a fraction `share` of its heartbeats in bursts of mean length `burst`: all of them in the
+ * bad state and none in the good (Gilbert 1960). It leaves the bad state with probability 1/burst, and enters it at the
+ * rate that gives `share`.
+ * @throws RangeError unless 0 < share < 1, burst ≥ 1 and the good state lasts at least one heartbeat: share ≤
+ * burst/(burst + 1).
  */
 export function burstsOf(share: number, burst: number): GilbertElliott {
   const toGood = 1 / burst;
   return { lossGood: 0, lossBad: 1, toBad: (share * toGood) / (1 - share), toGood };
 }
 
-/** Long-run share of heartbeats lost. */
+/** Returns the long-run fraction of heartbeats lost. */
 export function meanLoss({ lossGood, lossBad, toBad, toGood }: GilbertElliott): number {
   return (toGood * lossGood + toBad * lossBad) / (toGood + toBad);
 }
 
 /**
- * Until a living node is falsely declared dead after `misses` losses in a row on a bursty link, by skip-ahead; the link
- * begins in its long-run state. `every` is the heartbeat's period in seconds.
- * @throws RangeError unless losses are in [0, 1), changes in (0, 1], misses ≥ 1 is whole, every > 0.
+ * Returns the distribution of the time until a live node is falsely declared dead after `misses` consecutive losses on
+ * a bursty link, by skipping ahead. The link starts in steady state. `every` is the heartbeat interval in seconds.
+ * @throws RangeError unless losses are in [0, 1), transitions are in (0, 1], misses is an integer ≥ 1 and every > 0.
  */
 export function burstySuspicionLaw(
   setting: GilbertElliott & { readonly misses: number; readonly every: number },
@@ -46,7 +50,10 @@ export function burstySuspicionLaw(
 /** The probability of each state of a link at the next heartbeat. */
 export type LinkState = Pair;
 
-/** N, heartbeats until `misses` are lost in a row: a walk over (losses in a row, state of the link). It begins after one received. */
+/**
+ * Returns the distribution of the number of heartbeats until `misses` in a row are lost, starting after a received one.
+ * It is the absorption time of a Markov chain over (consecutive losses, link state).
+ */
 export const burstyBeats = withRecipe(
   "burstyBeats",
   (link: GilbertElliott, misses: number, begin: LinkState = longRun(link)): Beats => {
@@ -64,7 +71,10 @@ export const burstyBeats = withRecipe(
   },
 );
 
-/** The state changes after a heartbeat is sent: from (j, s) to (0, s′) with (1 − lₛ)Pₛₛ′, to (j + 1, s′) with lₛPₛₛ′. */
+/**
+ * Builds the Markov chain over (consecutive losses j, link state s). The link state changes after a heartbeat is sent:
+ * (j, s) goes to (0, s′) with probability (1 − lₛ)Pₛₛ′, and to (j + 1, s′) with lₛPₛₛ′.
+ */
 export function walkOf(link: GilbertElliott, misses: number, begin: LinkState = longRun(link)): Walk {
   const size = 2 * misses;
   const { received, lost } = parts(link);
@@ -89,7 +99,10 @@ function longRun({ toBad, toGood }: GilbertElliott): LinkState {
   return [toGood / (toBad + toGood), toBad / (toBad + toGood)];
 }
 
-/** The walk as matrices: a heartbeat received (R) or lost (L), together with the change of state after it. */
+/**
+ * Returns the matrices for a heartbeat that is received (R) or lost (L), each combined with the state change that
+ * follows.
+ */
 export function parts({ lossGood, lossBad, toBad, toGood }: GilbertElliott): { received: Matrix; lost: Matrix } {
   const change: Matrix = [
     [1 - toBad, toBad],
@@ -102,17 +115,19 @@ export function parts({ lossGood, lossBad, toBad, toGood }: GilbertElliott): { r
   return { received: scaled(1 - lossGood, 1 - lossBad), lost: scaled(lossGood, lossBad) };
 }
 
+/** Multiplies a 2×2 matrix by a vector. */
 export const times = (m: Matrix, v: Pair): Pair => [m[0][0] * v[0] + m[0][1] * v[1], m[1][0] * v[0] + m[1][1] * v[1]];
 const plus = (a: Pair, b: Pair): Pair => [a[0] + b[0], a[1] + b[1]];
 
 /**
- * What happens between one heartbeat received and the next, or `misses` lost in a row: sums ΣLʲ aⱼ over j < k for vectors
- * a₀ … aₖ₋₁, and v of (I − ΣLʲR)v = w, solved without subtraction through Lᵏ1, the chance to lose them all.
+ * Returns operations on the interval from one received heartbeat to the next, or to `misses` consecutive losses. They
+ * compute ΣLʲ aⱼ over j < k for vectors a₀ … aₖ₋₁, and solve (I − ΣLʲR)v = w. The solver avoids subtraction by using
+ * Lᵏ1, the probability of losing all k.
  */
 export function betweenReceived({ received, lost }: ReturnType<typeof parts>, misses: number) {
   const along = (a: readonly Pair[]): Pair => a.reduceRight<Pair>((sum, next) => plus(next, times(lost, sum)), [0, 0]);
   const repeat = (v: Pair): Pair[] => Array.from({ length: misses }, () => v);
-  /** Lᵏ v. */
+  /** Returns Lᵏ v. */
   const allLost = (v: Pair): Pair => repeat(v).reduce<Pair>((sum) => times(lost, sum), v);
   const ends = allLost([1, 1]);
   const toBad = along(repeat(times(received, [0, 1])))[0];
@@ -126,15 +141,15 @@ export function betweenReceived({ received, lost }: ReturnType<typeof parts>, mi
 }
 
 /**
- * E[N] = α(I − T)⁻¹1 and Var N, through the state at the next heartbeat received: (I − M)v = ΣLʲ1 with M = ΣLʲR (j < k); the
- * second factorial moment likewise.
+ * Computes E[N] = α(I − T)⁻¹1 and Var N by conditioning on the state at the next received heartbeat: (I − M)v = ΣLʲ1
+ * with M = ΣLʲR (j < k). The second factorial moment is found the same way.
  */
 function moments(link: GilbertElliott, misses: number, begin: LinkState): { mean: number; variance: number } {
   const { received, lost } = parts(link);
   const { along, repeat, solve } = betweenReceived({ received, lost }, misses);
   const first = solve(along(repeat([1, 1])));
   const back = times(received, first);
-  /** What is still to come after the next heartbeat, doubled, with j losses in a row. */
+  /** Twice the expected number of heartbeats that remain after the next one, given j consecutive losses. */
   const onward: Pair[] = [];
   let later: Pair = [0, 0];
   for (let j = misses - 1; j >= 0; j--) {

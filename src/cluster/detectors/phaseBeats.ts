@@ -1,17 +1,20 @@
 import { log, log1p } from "../../kernel/math/maths.js";
 import type { Beats } from "./beats.js";
 
-/** A walk over a few states, one step a heartbeat, that ends when it leaves them. */
+/** A small absorbing Markov chain that takes one step per heartbeat. */
 export interface Walk {
-  /** Probability to begin in each state; they add up to 1. */
+  /** The initial probability of each state. They sum to 1. */
   readonly start: Float64Array;
-  /** Row by row, the probability to step from state i to state j. */
+  /** The transition probabilities from state i to state j, in row-major order. */
   readonly steps: Float64Array;
-  /** Of each state, the probability to end at the next step. */
+  /** For each state, the probability of absorption at the next step. */
   readonly ends: Float64Array;
 }
 
-/** `length` steps at once: where those who go on are then (rows add up to 1), and who goes on and who ends meanwhile. */
+/**
+ * `length` steps at once: the transition matrix conditional on survival (rows sum to 1), and each state's probability
+ * of survival and of absorption.
+ */
 interface Leap {
   readonly length: number;
   readonly to: Float64Array;
@@ -20,24 +23,28 @@ interface Leap {
 }
 
 const HIGHEST_LEVEL = 52;
-/** Longest leaps after which those who still go on are spread over the states for good, so that the hazard grows evenly. */
+/**
+ * The number of longest jumps after which the survivors' state distribution has converged, so that the hazard grows
+ * linearly.
+ */
 const SETTLED = 64;
 
 /**
- * Steps until a walk ends. The hazard of n steps goes over n's binary digits with precomputed leaps of 1, 2, 4… steps;
- * the step at which it passes a value is found by going down the leaps. Leaps are kept conditional on going on, with
- * survival and end apart, so that rare ends and long survivals both keep their digits.
+ * Returns the discrete phase-type distribution of the number of steps until a chain is absorbed. The hazard after n
+ * steps follows the binary digits of n, using precomputed jumps of 1, 2, 4… steps; its inverse descends through the
+ * same jumps. Jumps are conditional on survival and store survival and absorption separately, so that both rare
+ * absorptions and long survivals keep their precision.
  */
 export function phaseBeats(walk: Walk, mean: number, variance: number): Beats {
   const leaps = leapsOf(walk);
   const top = leaps.length - 1;
   const topSteps = leaps[top]!.length;
 
-  /** Where the last travel has led. */
+  /** The state probabilities after the last call of `advance`. */
   const at = walk.start.slice();
   const room = walk.start.slice();
 
-  /** Goes on for so many steps and so much hazard at most. */
+  /** Advances from the start as far as possible within the limits on steps and hazard. */
   function travel(mostSteps: number, mostHazard: number): { steps: number; hazard: number } {
     at.set(walk.start);
     let steps = 0;
@@ -70,14 +77,20 @@ export function phaseBeats(walk: Walk, mean: number, variance: number): Beats {
   };
 }
 
-/** Where a walk that has gone on for long is: the probability of each state, given that it has not ended. */
+/**
+ * Returns the quasi-stationary distribution of a chain: the probability of each state after a long time, given no
+ * absorption.
+ */
 export function longAfter(walk: Walk): Float64Array {
   const at = walk.start.slice();
   for (const leap of leapsOf(walk)) makeLeap(at, leap, at.slice());
   return at;
 }
 
-/** Leaps of 1, 2, 4… steps, until from every state more than half have ended within one, or it no longer matters from which. */
+/**
+ * Builds jumps of 1, 2, 4… steps, until absorption within one jump is more likely than not from every state, or the
+ * starting state no longer matters.
+ */
 function leapsOf({ steps, ends }: Walk): Leap[] {
   const lasts = ends.map((end, i) => complement(end, rowSum(steps, i, ends.length)));
   const leaps: Leap[] = [
@@ -88,7 +101,7 @@ function leapsOf({ steps, ends }: Walk): Leap[] {
   return leaps;
 }
 
-/** Does it lead to the same from every state that any go on from, to nine digits? */
+/** Returns whether a jump leads to the same distribution, to nine digits, from every state that can survive it. */
 function forgets({ to, lasts }: Leap): boolean {
   const size = lasts.length;
   const first = size * lasts.findIndex((share) => share > 0);
@@ -96,7 +109,10 @@ function forgets({ to, lasts }: Leap): boolean {
   return to.every((share, cell) => lasts[Math.floor(cell / size)] === 0 || isAsFromFirst(share, cell));
 }
 
-/** 1 − end; where that would lose digits, the same as computed otherwise. (A product of 2^52 factors would drift near 1.) */
+/**
+ * Returns 1 − end, or `fallback`, the same value computed another way, if subtraction would lose precision. (A product
+ * of 2^52 factors near 1 would drift.)
+ */
 const complement = (end: number, otherwise: number): number => (end < 0.5 ? 1 - end : otherwise);
 
 const ratio = (part: number, whole: number): number => (whole > 0 ? part / whole : 0);
@@ -132,7 +148,7 @@ function doubled({ length, to, lasts, ends }: Leap): Leap {
   return result;
 }
 
-/** −ln P(to go on through the leap), from states held with these probabilities. */
+/** Returns −ln P(surviving the jump), starting from the state probabilities `at`. */
 function hazardOf(at: Float64Array, { lasts, ends }: Leap): number {
   let last = 0;
   let end = 0;
@@ -143,7 +159,10 @@ function hazardOf(at: Float64Array, { lasts, ends }: Leap): number {
   return end < 0.5 ? -log1p(-end) + 0 : -log(last);
 }
 
-/** Moves `at` to where those are who have gone on through the leap. @param next room to reckon in. */
+/**
+ * Updates `at` to the state probabilities after the jump, given survival.
+ * @param next scratch space.
+ */
 function makeLeap(at: Float64Array, { to, lasts }: Leap, next: Float64Array): void {
   const size = at.length;
   let sum = 0;

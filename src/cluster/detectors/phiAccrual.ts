@@ -2,22 +2,23 @@ import { exp, log1p } from "../../kernel/math/maths.js";
 import { inverseLogNormalSurvivalTail } from "../../kernel/math/special/distributions.js";
 
 /**
- * The phi accrual detector (Hayashibara, Défago, Yared, Katayama, SRDS 2004) suspects when φ = −log₁₀ P(a heartbeat comes
- * even later) passes a threshold. For heartbeats whose intervals have a settled mean and spread that is a fixed timeout.
+ * The interval distribution that a phi accrual detector assumes (Hayashibara, Défago, Yared, Katayama, SRDS 2004). The
+ * detector suspects a node when φ = −log₁₀ P(a heartbeat comes even later) exceeds a threshold. If the intervals have a
+ * stable mean and variance, this amounts to a fixed timeout.
  */
 export type PhiShape =
-  /** Hayashibara: intervals normal. */
+  /** Hayashibara: normally distributed intervals. */
   | "normal"
-  /** Akka: a logistic approximation of the normal law; it suspects earlier. */
+  /** Akka: a logistic approximation of the normal distribution, which suspects earlier. */
   | "logistic"
-  /** Cassandra: intervals exponential; the spread does not count. */
+  /** Cassandra: exponentially distributed intervals, so the standard deviation is ignored. */
   | "exponential";
 
 const LN_TEN = Math.LN10;
 
 /**
- * Seconds since the last heartbeat at which φ reaches `threshold` > 0, for intervals of the given mean and standard
- * deviation in seconds; `pause` is what the user allows on top (acceptable-heartbeat-pause).
+ * Returns the seconds since the last heartbeat at which φ reaches `threshold` > 0, for intervals with the given mean
+ * and standard deviation in seconds. `pause` is the user's extra allowance (acceptable-heartbeat-pause).
  */
 export function phiTimeout(setting: {
   readonly shape: PhiShape;
@@ -34,14 +35,17 @@ export function phiTimeout(setting: {
 }
 
 /**
- * Heartbeats that must be missing until that timeout, m = ⌈(timeout − delay)/every⌉, at least 1: the `misses` of
- * `falseSuspicionLaw`. `delay` is the network's, in seconds.
+ * Returns how many heartbeats must be missed to reach the timeout: m = ⌈(timeout − delay)/every⌉, at least 1. This is
+ * the `misses` of `falseSuspicionDistribution`. `delay` is the network delay in seconds.
  */
 export function phiMisses(timeout: number, every: number, delay = 0): number {
   return Math.max(1, Math.ceil((timeout - delay) / every));
 }
 
-/** y with φ(y) = threshold, where P(later) = x/(1 + x), x = exp(−y(1.5976 + 0.070566 y²)): akka PhiAccrualFailureDetector. */
+/**
+ * Solves φ(y) = threshold, where P(later) = x/(1 + x) and x = exp(−y(1.5976 + 0.070566 y²)), as in Akka's
+ * PhiAccrualFailureDetector.
+ */
 function logisticDeviate(threshold: number): number {
   const later = exp(-threshold * LN_TEN);
   const target = threshold * LN_TEN + log1p(-later);

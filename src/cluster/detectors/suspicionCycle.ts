@@ -15,24 +15,33 @@ import {
 } from "./gilbertElliott.js";
 import { longAfter, phaseBeats } from "./phaseBeats.js";
 
-/** A living node whose heartbeats get lost: it is watched, suspected, heard again, and so on; and what a crash meets. */
+/**
+ * The timing of a live node whose heartbeats get lost: it is monitored, suspected, heard again, and so on. Also gives
+ * the detection time of a real crash.
+ */
 export interface SuspicionCycle {
-  /** From the moment at which a node begins to be watched until it is falsely suspected; the same after it was heard again. */
+  /**
+   * The time until a node is falsely suspected: from the start of monitoring (`first`), and from being heard again
+   * (`again`).
+   */
   readonly first: FalseSuspicion;
   readonly again: FalseSuspicion;
-  /** From being suspected to the next heartbeat that is received. */
+  /** The time from a suspicion to the next received heartbeat. */
   readonly heard: FalseSuspicion;
-  /** From a crash to its detection, when losses may already be in a row. */
+  /** The time from a crash to its detection, allowing for heartbeats that were already lost. */
   readonly crash: Law;
 }
 
-/** Heartbeats every so many seconds, and how many missed in a row mean death. */
+/** The heartbeat interval in seconds, and the number of consecutive misses after which a node is declared dead. */
 export interface Watching {
   readonly every: number;
   readonly misses: number;
 }
 
-/** The cycle when each heartbeat is lost by itself, 0 < loss < 1. The number of beats until one is heard is geometric. */
+/**
+ * Returns the suspicion cycle for independent losses, 0 < loss < 1. The number of heartbeats until one is received is
+ * geometric.
+ */
 export function independentCycle(loss: number, { every, misses }: Watching): SuspicionCycle {
   const until = lawOfBeats(beatsUntilSuspicion({ loss, misses }), every);
   return {
@@ -44,8 +53,9 @@ export function independentCycle(loss: number, { every, misses }: Watching): Sus
 }
 
 /**
- * The cycle on a link with bursts. It starts in the link's long-run state; later each part starts in the state in which the
- * one before it ends, on average over many rounds: a burst that is not over may well bring the next suspicion soon.
+ * Returns the suspicion cycle on a bursty link. The link starts in steady state. Each later phase starts in the state
+ * in which the previous one ends, averaged over many cycles, because an ongoing burst makes another suspicion likely
+ * soon.
  */
 export function burstyCycle(link: GilbertElliott, { every, misses }: Watching): SuspicionCycle {
   const { suspected, heard } = aroundSuspicions(link, misses);
@@ -58,9 +68,9 @@ export function burstyCycle(link: GilbertElliott, { every, misses }: Watching): 
 }
 
 /**
- * The state of the link when a node has just been suspected, and when it has just been heard again. With L a heartbeat lost
- * and R one received, the walk from a heartbeat received ends in (I − ΣLʲR)⁻¹Lᵏ, and then the next one is received with
- * (I − L)⁻¹R: together one round, whose long-run state this is.
+ * Returns the link state just after a node is suspected and just after it is heard again. With L for a lost heartbeat
+ * and R for a received one, the chain from a received heartbeat ends in (I − ΣLʲR)⁻¹Lᵏ, and the next is received with
+ * (I − L)⁻¹R. Together these make one cycle, and the result is its stationary distribution.
  */
 function aroundSuspicions(link: GilbertElliott, misses: number): { suspected: LinkState; heard: LinkState } {
   const matrices = parts(link);
@@ -74,7 +84,7 @@ function aroundSuspicions(link: GilbertElliott, misses: number): { suspected: Li
   return { suspected: [1 - isBad, isBad], heard };
 }
 
-/** v of (I − L)v = w: what is gathered over the losses until a heartbeat is received. */
+/** Solves (I − L)v = w, which accumulates `w` over the losses until a heartbeat is received. */
 function untilHeard(lost: readonly [Pair, Pair], w: Pair): Pair {
   const [[a, b], [c, d]] = lost;
   const determinant = (1 - a) * (1 - d) - b * c;
@@ -95,7 +105,9 @@ const beatsUntilHeard = withRecipe("beatsUntilHeard", (link: GilbertElliott, beg
   return phaseBeats(walk, mean, variance);
 });
 
-/** Chance of each number of losses in a row, 0 … k − 1, when a living node that is not suspected stops, long after the start. */
+/**
+ * Returns the long-run probability that 0 … k − 1 heartbeats in a row were lost when a live, unsuspected node stops.
+ */
 function runsOnLink(link: GilbertElliott, misses: number): number[] {
   const states = longAfter(walkOf(link, misses));
   return Array.from({ length: misses }, (_, run) => states[2 * run]! + states[2 * run + 1]!);

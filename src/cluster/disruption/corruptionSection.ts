@@ -17,7 +17,7 @@ type Document = { readonly corruption?: z.output<typeof schema> | undefined };
 
 type Whole = { readonly corruption?: DisruptionSpec | undefined };
 
-/** `corruption:` of a scenario. */
+/** The `corruption:` section of a scenario. */
 export const corruption = section({
   schema,
   spec({ corruption: written }: Document, { defaults }): DisruptionSpec | undefined {

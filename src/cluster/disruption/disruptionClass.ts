@@ -1,11 +1,14 @@
-/** What a disruption takes away: objectives are stated by it. Wider ones come later. */
+/** The classes of disruption, by what they take down, from narrowest to widest. Objectives can be set per class. */
 export const DISRUPTION_CLASSES = ["application", "node", "zone", "region", "corruption"] as const;
 export type DisruptionClass = (typeof DISRUPTION_CLASSES)[number];
 
-/** The number of a class, by which observers count. */
+/** Returns the index of a disruption class, which observers count by. */
 export const classNumber = (of: DisruptionClass): number => DISRUPTION_CLASSES.indexOf(of);
 
-/** What of a scenario brings disruptions of a class, for who asks about one that cannot happen in it. */
+/**
+ * The scenario settings that cause each class of disruption. Shown to users who ask about a class that cannot occur in
+ * their scenario.
+ */
 export const BROUGHT_BY: Readonly<Record<DisruptionClass, string>> = {
   application: "disruptions:, or a failure mode with class: application",
   node: "a failure mode with class: node",

@@ -3,26 +3,28 @@ import type { Phase } from "../vocabulary.js";
 import type { DisruptionClass } from "./disruptionClass.js";
 
 /**
- * What stops the whole service at once, whatever nodes there are: they go on as they are, and nothing they do is of use. Or, with
- * `perNode`, what takes some of the nodes at once.
+ * An event that stops the whole service at once, however many nodes it has: they keep running but do nothing useful.
+ * With `perNode`, it instead takes down some of the nodes at once.
  */
 export interface DisruptionSpec {
-  /** What downtime is charged to. */
+  /** The name that downtime is attributed to. */
   readonly origin: string;
   readonly disruption: DisruptionClass;
   readonly every: Law;
-  /** The probability with which it takes each working node, which fails; absent = it stops the service and no node fails. */
+  /** The probability that it makes each working node fail. If absent, it stops the service and no node fails. */
   readonly perNode?: number | undefined;
-  /** True: those it takes go dark, and whoever finds a lost node finds them; false: somebody has to notice. */
+  /**
+   * If true, the affected nodes go silent and ordinary failure detection finds them. If false, someone has to notice.
+   */
   readonly isDark?: boolean | undefined;
-  /** Probability that it is stopped before it reaches every node, as by a canary; nobody is then the worse for it. */
+  /** The probability that it is stopped harmlessly before it reaches every node, for example by a canary. */
   readonly stops?: number | undefined;
-  /** Until somebody, or something, notices. */
+  /** The time until a person or a monitor detects it. */
   readonly found: Law;
-  /** From there to its being over, and what a second of that is charged to. */
+  /** The time from detection to recovery. `mending` is the phase that this time is attributed to. */
   readonly mended: Law;
   readonly mending: Phase;
-  /** The data is spoilt in every replica: what was written since the last clean copy is gone. */
+  /** True if it corrupts every replica, so that all writes since the last clean copy are lost. */
   readonly losesData: boolean;
   /** True if `environment:` or `changes:` added it. The solver keeps these out of the chain and adds them in closed form. */
   readonly isOfEnvironment?: boolean | undefined;

@@ -8,7 +8,7 @@ import type { Phase } from "../vocabulary.js";
 import type { DisruptionClass } from "./disruptionClass.js";
 import type { DisruptionSpec } from "./disruptionSpec.js";
 
-/** What strikes a cluster of about 2000 machines in its first year, as Jeff Dean listed it. */
+/** The failures that a cluster of about 2,000 machines sees in its first year, as listed by Jeff Dean. */
 const OF_FIRST_YEAR = [
   "overheating",
   "power",
@@ -26,7 +26,7 @@ const KINDS = [
   ...OF_FIRST_YEAR,
   ...(["overload", "dependency", "network", "storage"] as const),
 ] as const;
-/** The class of each kind that does not strike a place. All others are of the class zone. */
+/** The disruption class of each kind that is not tied to a location. All other kinds have the class "zone". */
 const CLASSES: Readonly<Record<string, DisruptionClass>> = {
   release: "application",
   configuration: "application",
@@ -39,10 +39,10 @@ const CLASSES: Readonly<Record<string, DisruptionClass>> = {
 /** The phase that an outage counts as once it has been noticed. Default: manual recovery. */
 const RECOVERY_PHASES: Readonly<Record<string, Phase>> = { overload: "overload", storage: "storage" };
 const FIRST_YEAR = "first-year";
-/** Kinds that are there already where `sites:` has failure domains of this sort. */
+/** Kinds that are already modeled if `sites:` has failure domains of the given kind. */
 const SORT_OF_DOMAIN: Readonly<Record<string, string>> = { overheating: "room", power: "power", rack: "rack" };
 
-/** How a change is brought to the nodes, where not to all of them at once. */
+/** The ways to roll out a change other than to all nodes at once. */
 const ROLLOUTS = ["canary", "blueGreen"] as const;
 const ROLLED_OUT: readonly string[] = ["release", "configuration"];
 
@@ -75,7 +75,7 @@ const schema = z
 
 /** One entry of `disruptions:`. */
 export type WrittenDisruption = z.output<typeof disruption>;
-/** A failure domain as it is written, as far as it matters here. */
+/** The fields of a raw failure domain that this section reads. */
 export interface StruckDomain {
   readonly kind?: string | undefined;
   readonly fails?: unknown;
@@ -89,7 +89,7 @@ type Document = {
 
 type Whole = { readonly disruptions?: readonly DisruptionSpec[] | undefined };
 
-/** `disruptions:` of a scenario. */
+/** The `disruptions:` section of a scenario. */
 export const disruptions = section({
   schema,
   reads: ["sites"],
@@ -119,7 +119,7 @@ export const disruptions = section({
     asked ? [] : ["what stops every node though each runs (a bad release, a certificate)"],
 });
 
-/** The kinds of the first year, but for those that the scenario has in its own words. */
+/** Returns the first-year kinds, except those that the scenario already describes. */
 function firstYear(written: readonly WrittenDisruption[], sites: readonly StruckDomain[]): WrittenDisruption[] {
   const sorts = sortsThatFail(sites);
   return OF_FIRST_YEAR.filter(

@@ -18,7 +18,9 @@ export const Impact = {
 /** The number of impacts that incidents are counted under: all but `DEPENDENCY_LOST`. */
 export const COUNTED_IMPACTS = 3;
 
-/** Numbers the combinations of an impact and a disruption class. Marks and result columns are offset by this number. */
+/**
+ * Returns the index of a combination of impact and disruption class. Marks and result columns are offset by this index.
+ */
 export function numberIncidentKind(impact: number, disruptionClass: number): number {
   return impact * DISRUPTION_CLASSES.length + disruptionClass;
 }

@@ -1,12 +1,15 @@
-/** When a platform takes the loss of many nodes for a fault of the network, and moves nothing from there. */
+/** When a platform treats the loss of many nodes as a network fault and stops evicting their work. */
 export interface EvictionRule {
-  /** So many nodes of a zone may be lost whatever their share is. */
+  /** The number of a zone's nodes that may be lost without affecting evictions, whatever their share. */
   readonly always: number;
-  /** From this share of its nodes on, in (0, 1], nothing leaves a zone; unless all of them are lost. */
+  /** Evictions from a zone stop once this fraction of its nodes, in (0, 1], is lost, unless all of them are. */
   readonly share: number;
-  /** In zones of more nodes than this it goes on, more slowly. */
+  /** In zones with more nodes than this, evictions slow down instead of stopping. */
   readonly largest: number;
-  /** From one node of a zone to the next, in seconds, also where all are lost; and where it goes on slowly. */
+  /**
+   * The seconds between evictions of two nodes in a zone, also if all are lost. `slowPause` applies when evictions slow
+   * down.
+   */
   readonly pause: number;
   readonly slowPause: number;
 }
@@ -16,10 +19,10 @@ interface Zone {
   readonly lost: number;
 }
 
-/** May anything leave the lost nodes of a zone? */
+/** Returns whether work may be evicted from the lost nodes of a zone. */
 export const mayLeaveZone = (rule: EvictionRule, zone: Zone): boolean =>
   zone.size > rule.largest || !isMostlyLost(rule, zone);
 
-/** Are so many nodes of a zone lost, and not all, that the network may be at fault? */
+/** Returns whether so many of a zone's nodes are lost, but not all, that the network may be at fault. */
 export const isMostlyLost = ({ always, share }: EvictionRule, { size, lost }: Zone): boolean =>
   lost > always && lost >= share * size && lost < size;

@@ -11,20 +11,23 @@ import { type EvictionRule, isMostlyLost, mayLeaveZone } from "./evictionRule.js
 
 const { BROKEN } = Role;
 
-/** What a lost node had: nothing says yet that it may leave; it may do so after a while; it may. */
+/**
+ * The eviction state of a failed node's work: not yet cleared to leave, cleared to leave after a delay, or free to
+ * leave.
+ */
 export const Stay = { OPEN: 0, HELD: 1, LET_GO: 2 } as const;
 const { OPEN, HELD, LET_GO } = Stay;
 
 interface Evictions extends ClusterBench {
   readonly rule: EvictionRule | undefined;
-  /** Of each node: `Stay`, and its zone, by number. */
+  /** Each node's `EvictionState` and zone index. */
   readonly stay: Int32Array;
   readonly zoneOf: Int32Array;
-  /** How many slots each node holds, where that may be several. */
+  /** The number of slots on each node, if a node can hold several. */
   readonly held: Int32Array | undefined;
   readonly tolerated: Activity;
   readonly givenUp: Activity;
-  /** Where nodes are lost together: of each zone 1 = the next node has to wait, and how long. */
+  /** Rate limiting, if nodes can fail together. `pausing` is 1 for each zone whose next eviction must wait. */
   readonly pacing?: {
     readonly pausing: Int32Array;
     readonly pauseEnds: Activity;
@@ -34,9 +37,9 @@ interface Evictions extends ClusterBench {
 }
 
 /**
- * What a lost node had stays with it until it is back: for as long as its fault says, as the node may be back soon, or until a person says
- * that it is gone; and, by the rule, while most nodes of its zone are lost, or all there are. Of several that are lost together one is let
- * go after the other. Where no zones are told, all nodes are in one.
+ * Keeps a failed node's work on it in case it returns: for the time that its fault specifies, or until an operator
+ * confirms that it is gone. The eviction rule also keeps it there while most nodes of its zone, or all nodes, are down.
+ * Nodes that fail together are evicted one after another. Without zones, all nodes count as one zone.
  */
 export const evictions: ClusterPart = {
   name: "evictions",
@@ -49,11 +52,11 @@ export const evictions: ClusterPart = {
       groups: paced ? [{ name: "zone", size: Math.max(...zoneOf) + 1, fields: { pausing: "value" } }] : [],
       fields: { node: { stay: "value" } },
       activities: {
-        /** What a lost node had has stayed with it for long enough. */
+        /** The toleration period for a failed node's work expires. */
         tolerated: { of: "node", reaction: true },
-        /** A person says that a node is gone for good. */
+        /** An operator confirms that a node is permanently gone. */
         givenUp: { of: "node" },
-        /** The next node of a zone may be let go. */
+        /** The next node of a zone may be evicted. */
         ...(paced && { pauseEnds: { of: "zone", reaction: true } }),
       },
       bind(bench) {
@@ -78,7 +81,7 @@ export const evictions: ClusterPart = {
           answers: {
             mayLeave: (node) => mayLeave(own, node),
             keepsIncident: (node) => holds(own, node) && !mayLeave(own, node),
-            // A new node is launched for what has none.
+            // A replacement node is launched only once evicted work needs one.
             mayRepair: (node) => (own.stay[node] === HELD && faultOf(own, node).replaces ? false : undefined),
             slotsHeld: (byPerson) => slotsHeld(own, byPerson),
           },
@@ -109,7 +112,7 @@ export const evictions: ClusterPart = {
   },
 };
 
-/** Where nodes fail one by one, hardly ever two of them are to be let go in the same few seconds. */
+/** Returns whether nodes can fail together. Otherwise two evictions hardly ever fall within the same few seconds. */
 const areLostTogether = ({ sites = [], commonCause, disruptions = [] }: Plant): boolean =>
   commonCause !== undefined ||
   sites.some(({ fails }) => fails) ||
@@ -125,7 +128,10 @@ function mayLeave(own: Evictions, node: NodeId): boolean {
   return faultOf(own, node).held === undefined && isLetGoNow(own, node);
 }
 
-/** By the rule alone: who sees every node lost is cut off itself, and lets nothing go. */
+/**
+ * Returns whether the eviction rule alone allows an eviction now. A controller that sees every node down assumes that
+ * it is cut off itself, and evicts nothing.
+ */
 function isLetGoNow(own: Evictions, node: NodeId): boolean {
   const { rule, pacing, zoneOf } = own;
   if (!rule) return true;
@@ -134,7 +140,7 @@ function isLetGoNow(own: Evictions, node: NodeId): boolean {
 
 const areAllLost = ({ cluster, nodes }: Evictions): boolean => nodes.count[BROKEN] === cluster.nodes;
 
-/** A lost node has something, which begins to wait there, if it may ever leave as things are. */
+/** Starts the waiting period for a failed node's work, if it can be evicted at all in the current state. */
 function hold(own: Evictions, node: NodeId): void {
   const { stay, givenUp, tolerated } = own;
   const { held } = faultOf(own, node);
@@ -156,7 +162,7 @@ function letGo(own: Evictions, node: NodeId): void {
   if (wasHeld && replaces) signals.toRepair(node);
 }
 
-/** The next node of its zone has to wait. */
+/** Makes the next eviction in the node's zone wait. */
 function pause(own: Evictions, node: NodeId): void {
   const { rule, pacing, zoneOf } = own;
   const zone = zoneOf[node]!;
@@ -165,7 +171,10 @@ function pause(own: Evictions, node: NodeId): void {
   pacing.pauseEnds.start(zone, isMostlyLost(rule, lossesAround(own, node)) ? pacing.slowPause : pacing.pause);
 }
 
-/** After every activity: may more be let go than before, or nothing any more? What is being replaced already goes on with what it had. */
+/**
+ * Checks after every activity whether more evictions are now allowed, or none. A node that is already being replaced is
+ * left as it is.
+ */
 function look(own: Evictions): void {
   if (own.nodes.slotsIn[BROKEN] === 0) return;
   if (own.rule && areAllLost(own)) return stop(own);
@@ -175,7 +184,7 @@ function look(own: Evictions): void {
   }
 }
 
-/** Nothing is let go but by a person, and later the time begins anew. */
+/** Cancels all pending evictions except those that wait for an operator. Their timers restart later. */
 function stop(own: Evictions): void {
   const { stay, tolerated, signals } = own;
   for (const node of stay.keys()) {
@@ -186,7 +195,10 @@ function stop(own: Evictions): void {
   }
 }
 
-/** Slots that stay with lost nodes for now: until a person says that these are gone, or until they leave by themselves. */
+/**
+ * Counts the slots that remain on failed nodes for now, either until an operator confirms the loss or until they are
+ * evicted automatically.
+ */
 function slotsHeld(own: Evictions, byPerson: boolean): number {
   const { stay, held } = own;
   let slots = 0;
@@ -195,7 +207,10 @@ function slotsHeld(own: Evictions, byPerson: boolean): number {
   return slots;
 }
 
-/** The zone of a node that is lost, whether it is declared yet or not. */
+/**
+ * Returns the size of a failed node's zone and how many of its nodes are down, counting this node even if it is not yet
+ * declared down.
+ */
 function lossesAround({ nodes: { role }, zoneOf }: Evictions, node: NodeId): { size: number; lost: number } {
   let size = 0;
   let lost = 0;
@@ -207,7 +222,7 @@ function lossesAround({ nodes: { role }, zoneOf }: Evictions, node: NodeId): { s
   return { size, lost };
 }
 
-/** Lost nodes that still hold something, in an order that does not go by their numbers. */
+/** Returns the failed nodes that still hold work, in an order that does not depend on their indices. */
 function holding({ nodes, work, view, gates }: Evictions): NodeId[] {
   const { role, fault, slotOf } = nodes;
   const turn = view("node", "turn");

@@ -3,12 +3,12 @@ import type { NodeId } from "../ids.js";
 import { type LiveNodes, type Nodes, wearOf } from "../node/nodes.js";
 import type { Near } from "../signals.js";
 
-/** Any node of a cluster may stand in for any other. */
+/** Returns spare candidates for a cluster in which any node can replace any other. */
 export function everyNode(nodes: LiveNodes): Near {
   return { count: (role) => nodes.count[role]!, ...picker(nodes, 0, nodes.cluster.nodes) };
 }
 
-/** The nodes from `first` to before `end` may stand in for one another. */
+/** Returns spare candidates for the nodes from `first` up to but excluding `end`, which can replace each other. */
 export function nodesFrom(nodes: LiveNodes, first: NodeId, end: NodeId): Near {
   return {
     count(wanted) {
@@ -36,7 +36,7 @@ function picker(nodes: LiveNodes, first: NodeId, end: NodeId): Pick<Near, "pick"
   };
 }
 
-/** The first node with a role: by hand, since Int32Array.indexOf is slow to call. */
+/** Returns the first node with a role. It uses a loop because calling `Int32Array.indexOf` is slow. */
 function firstWith(_: Cluster, { role, count }: Nodes, wanted: number, first: NodeId, end: NodeId): NodeId {
   if (count[wanted] === 0) return -1;
   let node = first;
@@ -44,7 +44,10 @@ function firstWith(_: Cluster, { role, count }: Nodes, wanted: number, first: No
   return node < end ? node : -1;
 }
 
-/** Of the nodes with a role the one with the fewest failed parts: a rule that treats equal nodes alike, so that they can be merged. */
+/**
+ * Returns the node with this role that has the fewest failed components. The rule treats equivalent nodes alike, so
+ * that their states can be lumped.
+ */
 function leastWorn(cluster: Cluster, nodes: Nodes, wanted: number, first: NodeId, end: NodeId): NodeId {
   let best = -1;
   let least = Number.POSITIVE_INFINITY;

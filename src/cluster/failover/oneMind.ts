@@ -10,7 +10,7 @@ import { everyNode } from "./near.js";
 
 const { ACTIVE, IDLE, BROKEN } = Role;
 
-/** A cluster that acts as one, as if nothing could divide it: who takes over what is decided in one place. */
+/** Failover decided in one place, as if the cluster could never be partitioned. */
 export const oneMind: ClusterPart = {
   name: "oneMind",
   build: ({ membership, plant }) =>
@@ -34,7 +34,10 @@ export const oneMind: ClusterPart = {
         },
 };
 
-/** A node is out. Its slot moves to a spare or waits for one; where every node has a slot, or nothing may leave it, it waits where it is. */
+/**
+ * Handles a node that is declared down. Its slot moves to a spare or waits for one. If there are no spares, or eviction
+ * is not allowed, the slot stays on the node.
+ */
 function nodeGone({ cluster, nodes, work, signals, gates }: ClusterBench, near: Near, node: NodeId, law: Law): void {
   const slot = nodes.slotOf[node]!;
   const leaves = cluster.hasSpares && gates.mayLeave(node);
@@ -47,7 +50,10 @@ function nodeGone({ cluster, nodes, work, signals, gates }: ClusterBench, near: 
   signals.takeUp(spare, law);
 }
 
-/** A node serves its slot again, takes it up anew, takes the longest waiting one, or becomes a spare. */
+/**
+ * Handles a recovered node. It continues to serve its slot, restarts it, takes the longest-waiting slot or becomes a
+ * spare.
+ */
 function nodeBack(bench: ClusterBench, node: NodeId, asBefore: boolean): void {
   const { nodes, work, signals, gates } = bench;
   if (asBefore) return serve(bench, node);

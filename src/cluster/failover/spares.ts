@@ -12,23 +12,23 @@ interface Spares extends ClusterBench {
   readonly latent: Choice;
   readonly target: Choice;
   readonly turn: Choice;
-  /** Do failures come again? Then spares that look alike are not. */
+  /** True if failures can recur after a repair, in which case spares that look alike are not equivalent. */
   readonly flaps: boolean;
   readonly seenOrLatent: readonly number[];
 }
 
-/** Idle nodes: which of them takes over, and what becomes of those that fail unseen. */
+/** Manages idle nodes: which one takes over, and what happens to those with undetected failures. */
 export const spares: ClusterPart = {
   name: "spares",
   build: ({ plant: { standby }, parts }) => ({
-    /** A test finds a spare that failed unseen. */
+    /** A test finds a spare with an undetected failure. */
     activities: { test: { of: "node" } },
     choices: {
-      /** Is the failure of an idle spare seen? 0 yes, 1 no. */
+      /** Whether an idle spare's failure is detected: 0 yes, 1 no. */
       latent: { of: "node", mayFail: true },
-      /** Which of the spares that look idle is taken? 0 a working one, 1 one that failed unseen. */
+      /** Which apparently idle spare is chosen: 0 a working one, 1 one with an undetected failure. */
       target: { of: "slot" },
-      /** Which of several working ones is taken? */
+      /** Which of several working spares is chosen. */
       turn: { of: "slot" },
     },
     bind(bench) {
@@ -53,7 +53,7 @@ export const spares: ClusterPart = {
   }),
 };
 
-/** Draws whether the failure of a spare is seen; one that is not waits for its test. */
+/** Draws whether a spare's failure goes undetected. If it does, schedules the test that will find it. */
 function failsUnseen({ cluster, latent, seenOrLatent, test }: Spares, node: NodeId): boolean {
   if (latent(node, seenOrLatent) === 0) return false;
   test.start(node, cluster.plant.standby.test);
@@ -61,8 +61,8 @@ function failsUnseen({ cluster, latent, seenOrLatent, test }: Spares, node: Node
 }
 
 /**
- * An idle node that works, for a slot that needs one; −1 when there is none, or none with all that was written. The cluster cannot
- * tell one that failed unseen: it may try that first, and so find it.
+ * Returns a working idle node for a slot, or −1 if there is none that has all writes. The cluster cannot recognize a
+ * spare with an undetected failure, so it may try that one first and discover the failure.
  */
 function spareFor(own: Spares, slot: SlotId, near: Near): NodeId {
   for (let latent = near.count(LATENT); latent > 0; latent = near.count(LATENT)) {
@@ -74,7 +74,7 @@ function spareFor(own: Spares, slot: SlotId, near: Near): NodeId {
   return spare >= 0 && own.gates.isBehind(spare) ? -1 : spare;
 }
 
-/** A test, or a takeover that needs it, finds that an idle spare failed long ago. */
+/** Handles the discovery, by a test or a takeover, that an idle spare failed earlier. */
 function found({ nodes, signals, mark, test }: Spares, node: NodeId): void {
   test.cancel(node);
   mark(Mark.DETECTED, node);

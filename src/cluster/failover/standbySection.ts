@@ -5,12 +5,13 @@ import { block, ratio, share } from "../../input/document/fields.js";
 import type { Law } from "../../kernel/distributions/law.js";
 import { section } from "../section.js";
 
+/** How idle spares fail, and how their undetected failures are found. */
 export interface StandbySpec {
-  /** Failure rate of an idle spare relative to an active node: hot 1, cold 0. */
+  /** The failure rate of an idle spare relative to an active node: 1 for hot, 0 for cold. */
   readonly factor: number;
-  /** Probability that a failure of an idle spare stays unseen until a test or a takeover finds it, in [0, 1]. */
+  /** The probability that an idle spare's failure stays undetected until a test or a takeover finds it, in [0, 1]. */
   readonly latent: number;
-  /** From an unseen failure of a spare to the test that finds it. */
+  /** The time from a spare's undetected failure to the test that finds it. */
   readonly test: Law;
 }
 
@@ -31,7 +32,7 @@ type Document = {
 
 type Whole = { readonly standby: StandbySpec };
 
-/** `standby:` of a scenario, a word or a block. */
+/** The `standby:` section of a scenario, given as a keyword or a block. */
 export const standby = section({
   schema,
   spec({ standby: written }: Document, { defaults }): StandbySpec {

@@ -11,23 +11,24 @@ interface Takeover extends ClusterBench {
   readonly takeover: Activity;
   readonly manual: Activity;
   readonly coverage: Choice;
-  /** It works, it does not. */
+  /** The probabilities of success and of failure. */
   readonly odds: readonly number[];
 }
 
 /**
- * How a node takes up a slot. To take it from a server that is lost works with the probability of coverage, whichever node tries; else a
- * person finishes it, or a server is back first and takes it up. That always works, as nothing has to be taken from anybody.
+ * Models how a node takes over a slot. A takeover from a failed server succeeds with the coverage probability,
+ * whichever node tries. Otherwise an operator finishes it, or a server recovers first and takes the slot. That always
+ * succeeds, since nothing has to be taken from another node.
  */
 export const takeover: ClusterPart = {
   name: "takeover",
   build: (cluster) => ({
     activities: {
       takeover: { of: "node", reaction: true },
-      /** A person finishes a takeover. */
+      /** An operator finishes a takeover. */
       manual: { of: "node" },
     },
-    /** Does the takeover work? 0 yes, 1 no. */
+    /** Whether the takeover succeeds: 0 yes, 1 no. */
     choices: { coverage: { of: "node", mayFail: true } },
     bind(bench) {
       const { plant } = cluster;
@@ -38,7 +39,8 @@ export const takeover: ClusterPart = {
         odds: [plant.takeover.coverage, 1 - plant.takeover.coverage],
         ...bench,
       };
-      // After some faults a platform does nothing by itself: then the law is a person's from the start.
+      // A platform does not recover automatically from some faults. The manual distribution then applies from the
+      // start.
       const byPerson = (law: Law) => law === plant.takeover.manual;
       const begin = (node: NodeId, law: Law) => (byPerson(law) ? own.manual : own.takeover).start(node, law);
       return {
@@ -74,11 +76,17 @@ function takeoverEnded(own: Takeover, node: NodeId): void {
   manual.start(node, cluster.plant.takeover.manual);
 }
 
-/** Is nothing taken from a server that is lost? Where every node has a slot, each takes up its own. */
+/**
+ * Returns whether a takeover is certain to succeed, because nothing is taken from a failed server. Without spares, each
+ * node resumes its own slot.
+ */
 const isSure = ({ cluster, work }: Takeover, node: NodeId): boolean =>
   !cluster.plant.takeover.waitsForPerson && (!cluster.hasSpares || work.sure[node] === 1);
 
-/** A node is back: it takes up what a person is at, else those that are taking something over can do so now. */
+/**
+ * Lets a recovered node take a slot that is waiting for an operator. If there is none, all takeovers in progress become
+ * certain to succeed.
+ */
 function serverBack({ cluster, nodes, work, signals, manual }: Takeover, node: NodeId): void {
   if (!cluster.followsServers) return;
   const holder = nodes.slotsIn[MANUAL]! > 0 ? firstByOrigin(nodes, work) : -1;
@@ -95,7 +103,7 @@ function serverBack({ cluster, nodes, work, signals, manual }: Takeover, node: N
   signals.takeBack(node);
 }
 
-/** Of the nodes whose takeover a person finishes one that goes by what happened, and not by its number. */
+/** Picks one of the nodes in a manual takeover by the origin of its slot's loss, rather than by node index. */
 function firstByOrigin({ role, slotOf }: Takeover["nodes"], { origin }: Takeover["work"]): NodeId {
   let first = -1;
   for (let node = 0; node < role.length; node++) {
@@ -110,7 +118,7 @@ function callOff({ takeover, manual, work }: Takeover, node: NodeId): void {
   manual.cancel(node);
 }
 
-/** A node fails while it takes a slot over. If the slot stays with it, the takeover begins again when it is back. */
+/** Handles a node that fails during a takeover. If it keeps the slot, the takeover restarts when it recovers. */
 function cutShort(own: Takeover, node: NodeId): void {
   const role = own.nodes.role[node]!;
   if (role !== TAKING && role !== MANUAL) return;
@@ -118,7 +126,10 @@ function cutShort(own: Takeover, node: NodeId): void {
   if (mayStay(own, node)) own.work.unfinished[node] = 1;
 }
 
-/** May a node come back with its slot? After a repair or restart in place, or when a strike is lifted before anyone has noticed. */
+/**
+ * Returns whether a node may recover with its slot: after a repair or restart in place, or if an injected fault is
+ * cleared before it is detected.
+ */
 function mayStay({ cluster, nodes }: Takeover, node: NodeId): boolean {
   const { inPlace, lifts, firstRestart } = cluster.faults[nodes.fault[node]!]!;
   return inPlace || lifts || firstRestart >= 0;

@@ -15,7 +15,7 @@ export const afterVolumeMoves =
   (failover: Law): Law =>
     volume ? inTurn([failover, volume.detach, volume.attach, volume.replay]) : failover;
 
-/** Takeovers that are over once the data is there and its log replayed: after the scenario's own, and after a platform's. */
+/** Extends the scenario's and the platform's takeover times by the time to move the volume and replay its log. */
 export function untilServing({
   classes,
   takeover,
@@ -24,7 +24,7 @@ export function untilServing({
 }: Taking & { readonly volume?: VolumeSpec | undefined }): Taking {
   if (!volume) return { classes, takeover, byPlatform };
   const then = afterVolumeMoves(volume);
-  // What a person does is not begun by the platform, and has the takeover still before it.
+  // Manual recovery is left unchanged: the platform does not start it, and the takeover is still to come.
   const after = (law: Law) => (law === takeover.manual ? law : then(law));
   const moved = <M extends Met>(met: M): M => ({
     ...met,

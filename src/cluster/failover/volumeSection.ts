@@ -9,12 +9,12 @@ import { uniform } from "../../kernel/distributions/uniform.js";
 import { section } from "../section.js";
 import { servesEverywhere, type Traits } from "../traits.js";
 
-/** What a stateful service waits for before it serves again: its data, and the log that was not yet part of it. */
+/** What a stateful service waits for before it serves again: access to its data, and the replay of its log. */
 export interface VolumeSpec {
-  /** The storage is taken from the lost node; it is given to the new one. */
+  /** The time to detach the storage from the failed node, and to attach it to the new one. */
   readonly detach: Law;
   readonly attach: Law;
-  /** What was written since the last checkpoint is replayed, also by a service that starts again where it was. */
+  /** The time to replay the writes since the last checkpoint. It also applies to a restart in place. */
   readonly replay: Law;
 }
 
@@ -47,7 +47,7 @@ type Document = {
   readonly replication?: unknown;
 };
 
-/** `volume:` of a scenario, a word or a block. */
+/** The `volume:` section of a scenario, given as a keyword or a block. */
 export const volume = section({
   schema,
   reads: ["architecture", "state", "replication"],
@@ -77,8 +77,8 @@ export const volume = section({
 });
 
 /**
- * A crash comes at any moment between two checkpoints alike, and the log grows evenly from one to the next: what is left to replay is
- * anything up to the whole of it.
+ * Returns the log replay time. A crash is equally likely at any time between checkpoints and the log grows evenly, so
+ * the amount to replay is uniform up to the full log.
  */
 const replayOf = (log: number, rate: number): Law => uniform({ from: 0, to: log / rate });
 

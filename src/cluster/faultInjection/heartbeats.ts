@@ -10,20 +10,23 @@ import type { Heartbeats as Asked } from "./strike.js";
 
 interface Heartbeats extends ClusterBench {
   readonly asked: Asked;
-  /** How the network of the scenario loses them, and what they take on it; undefined = it loses none, they take nothing. */
+  /** The loss model and the latency of heartbeats on the scenario's network. Undefined means no loss or no latency. */
   readonly link: GilbertElliott | undefined;
   readonly latency: Law | undefined;
   readonly next: Law;
   readonly beat: Activity;
   readonly lost: Choice;
   readonly turn: Choice;
-  /** Of each node: heartbeats missed in a row, heartbeats still to come late, 1 = its line is in the bad state of a bursty link. */
+  /**
+   * Per node: the consecutive missed heartbeats, the heartbeats still to arrive late, and 1 if its bursty link is in
+   * the bad state.
+   */
   readonly missed: Int32Array;
   readonly late: Int32Array;
   readonly bad: Int32Array;
 }
 
-/** Heartbeats one by one, as an experiment plays them. This is what the law kH − U(0, H) stands for. */
+/** Simulates individual heartbeats during an experiment. Elsewhere the distribution kH − U(0, H) stands in for them. */
 export const heartbeats: ClusterPart = {
   name: "heartbeats",
   build({ plant, nodes }) {
@@ -53,7 +56,7 @@ export const heartbeats: ClusterPart = {
           ends: { beat: (node) => beatDue(own, node) },
           hears: {
             begin: () => begin(own),
-            // Of beats that come L later, those due before the first of them arrives are missed: L/H, rounded up.
+            // If heartbeats are delayed by L, those due before the first delayed one arrives are missed: ⌈L/H⌉ of them.
             beatsDelayed(node, delay) {
               own.late[node] = Math.ceil(delay / asked.every);
             },
@@ -64,7 +67,7 @@ export const heartbeats: ClusterPart = {
   },
 };
 
-/** Every node sends from some moment of the first period on; lines with bursts of losses begin in their long-run state. */
+/** Starts each node's heartbeats at a random time within the first period, and puts bursty links in steady state. */
 function begin({ asked, link, beat, turn, bad }: Heartbeats): void {
   const phase = uniform({ from: 0, to: asked.every });
   for (let node = 0; node < bad.length; node++) beat.start(node, phase);
@@ -74,8 +77,9 @@ function begin({ asked, link, beat, turn, bad }: Heartbeats): void {
 }
 
 /**
- * A heartbeat of a node is due at those who watch it. Heard, it ends a row of misses, and lets a node back in that was
- * taken for dead; the last miss of a row declares the node, dead or not. False when nothing came of it.
+ * Handles a heartbeat that is due at a node's monitors. If it arrives, it resets the count of misses and readmits a
+ * suspected node. The last allowed miss declares the node down, whether it is dead or not. Returns false if nothing
+ * changed.
  */
 function beatDue(own: Heartbeats, node: NodeId): boolean {
   const { asked, missed } = own;
@@ -98,7 +102,7 @@ function isHeard(own: Heartbeats, node: NodeId): boolean {
   return kept === 1 || own.lost(node, [kept, 1 - kept]) === 0;
 }
 
-/** The chance that the network of the scenario delivers this heartbeat of a node; its state may change for the next one. */
+/** Returns the probability that the network delivers this heartbeat, and draws the link's state for the next one. */
 function delivered({ link, bad, turn }: Heartbeats, node: NodeId): number {
   if (!link) return 1;
   const isBad = bad[node] === 1;
@@ -109,7 +113,10 @@ function delivered({ link, bad, turn }: Heartbeats, node: NodeId): number {
   return kept;
 }
 
-/** So many heartbeats are missing that the node is dead for the others; at the last of them, or at one more. */
+/**
+ * Handles a node that has missed enough heartbeats to count as dead. Runs at the last allowed miss and at each further
+ * one.
+ */
 function takenForDead(own: Heartbeats, node: NodeId): boolean {
   const role = own.nodes.role[node]!;
   const isLast = own.missed[node] === own.asked.misses;
@@ -122,14 +129,14 @@ function takenForDead(own: Heartbeats, node: NodeId): boolean {
   return true;
 }
 
-/** A node that sends nothing any more is declared once the last heartbeat it could have sent would have come, if it took its time. */
+/** Declares a silent node down once its last possible heartbeat would have arrived, allowing for latency. */
 function declareDead({ latency, signals, gates }: Heartbeats, node: NodeId, isLast: boolean): void {
   const wasSuspected = gates.isSuspected(node);
   if (!latency || wasSuspected) signals.nodeFound(node);
   else if (isLast) signals.nodeFoundAfter(node, latency);
 }
 
-/** Faults that have a law of detection of their own are not waiting for heartbeats. */
+/** Returns whether a node's fault is detected by heartbeats, rather than by a detection time of its own. */
 function isFoundByBeats({ cluster, nodes }: Heartbeats, node: NodeId): boolean {
   return cluster.faults[nodes.fault[node]!]!.detection.mean === Number.POSITIVE_INFINITY;
 }

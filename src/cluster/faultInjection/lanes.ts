@@ -8,28 +8,35 @@ import type { Experiment } from "./strike.js";
 const { ACTIVE, LOST } = Role;
 
 /**
- * What requests find, as levels: a lane is one stream of requests, that of a service on a node of its own or that of a
- * service all nodes share. `reached`: the share that meets a node which serves; `servers`: nodes that serve them; `speed`:
- * the power of these on average, whole nodes being 1; `delay`: seconds on the way, on average.
+ * The reward variables that describe what requests encounter. A lane is one request stream, to a service on its own
+ * node or to a service that all nodes share. `reached`: the fraction that reaches a serving node. `servers`: the number
+ * of serving nodes. `speed`: their mean capacity, where a healthy node is 1. `delay`: the mean added latency in
+ * seconds.
  */
 export const LANE = ["reached", "servers", "speed", "delay"] as const;
 
 export const laneCount = ({ hosting, slots }: Plant): number => (hosting === "each" ? slots : 1);
 
-/** What is still served after a strike: the lesser of what the service says and of the share of requests that arrive. */
+/**
+ * The reward variable for the load still served under an injected fault: the smaller of the service level and the
+ * fraction of requests that arrive.
+ */
 export const CARRIED = "carried";
 
 interface Lanes extends ClusterBench {
   readonly experiment: Experiment;
   readonly struck: Int32Array;
-  /** What is done with what each place holds, and which slot that is; a node without places of its own is one. */
+  /** The state of each pod berth and the slot in it. A node without berths counts as one. */
   readonly doing: Int32Array;
   readonly slotOf: Int32Array;
-  /** One cell: how many nodes are cut off and still get requests, because the platform has not detected the cut. */
+  /**
+   * A single cell: the number of nodes that are cut off but still get requests, because the platform has not detected
+   * the cut.
+   */
   readonly undetected: Int32Array;
 }
 
-/** How much of what is asked of a cluster under experiment is carried. */
+/** Measures how much of the demand a cluster carries during an experiment. */
 export const lanes: ClusterPart = {
   name: "lanes",
   build({ plant }) {
@@ -51,7 +58,7 @@ export const lanes: ClusterPart = {
   },
 };
 
-/** "lane 0 reached"… */
+/** Returns the reward names: "lane 0 reached" and so on. */
 function levelsOf(plant: Plant): string[] {
   const names = Array.from({ length: laneCount(plant) }, (_, lane) => LANE.map((level) => `lane ${lane} ${level}`));
   return names.flat();
@@ -74,14 +81,14 @@ function measureLanes(own: Lanes, levels: Float64Array, from: number): void {
   for (let place = 0; place < doing.length; place++) {
     const role = doing[place];
     const slot = slotOf[place]!;
-    // A balancer goes on sending requests to a node whose failure it has not noticed.
+    // A load balancer keeps sending requests to a node whose failure it has not detected.
     if (role === ACTIVE || (role === LOST && slot >= 0)) routed++;
     if (role === ACTIVE) addNode(own, Math.floor(place / room), levels, isShared ? from : from + LANE.length * slot);
   }
   if (isShared) average(levels, from, routed);
 }
 
-/** Adds a node that serves to its lane. */
+/** Adds a serving node to its lane. */
 function addNode({ experiment, struck, cluster }: Lanes, node: NodeId, levels: Float64Array, at: number): void {
   let kept = 1;
   let power = 1;
@@ -98,7 +105,7 @@ function addNode({ experiment, struck, cluster }: Lanes, node: NodeId, levels: F
   levels[at + 3]! += late;
 }
 
-/** Turns the sums of a lane into averages: over the nodes requests go to, or over those that serve. */
+/** Converts a lane's sums to averages, over the nodes that receive requests or over those that serve. */
 function average(levels: Float64Array, at: number, routed: number): void {
   const servers = levels[at + 1]!;
   if (servers === 0) return;

@@ -3,16 +3,17 @@ import { immediate } from "../../kernel/distributions/immediate.js";
 import type { FailureModeSpec } from "../spec.js";
 
 /**
- * What an experiment does to a node. They differ in how they are noticed:
- * - `kill`: the process dies, its host lives;
- * - `shutdown`: the whole server is gone, without a word;
- * - `stop`: the process leaves in good order and says so;
- * - `freeze`: the process hangs; it neither answers nor sends heartbeats;
- * - `storageDisconnect`: it cannot reach its storage, and still sends heartbeats;
- * - `zoneDown`: `shutdown` of every node of a zone;
- * - `partition`: its targets and the others do not reach one another; one-way: the others do not hear its targets; as a
- *   bridge its targets reach both halves of the others; on a ring each node reaches a majority, another one each;
- * - `slow`, `latency`, `loss`: it serves, with less power, later, or not every request; heartbeats are lost and late alike.
+ * The faults that an experiment can inject. They differ in how they are detected:
+ * - `kill`: the process dies and its host stays up.
+ * - `shutdown`: the whole server disappears without notice.
+ * - `stop`: the process shuts down gracefully and announces it.
+ * - `freeze`: the process hangs, and neither answers nor sends heartbeats.
+ * - `storageDisconnect`: the node cannot reach its storage but still sends heartbeats.
+ * - `zoneDown`: a `shutdown` of every node in a zone.
+ * - `partition`: the targets and the other nodes cannot reach each other. One-way: the others do not hear the targets.
+ * Bridge: the targets reach both halves of the others. Ring: each node reaches a different majority.
+ * - `slow`, `latency`, `loss`: the node serves with less capacity, with a delay, or drops requests. Its heartbeats are
+ * lost and delayed in the same way.
  */
 export const STRIKES = [
   "kill",
@@ -28,16 +29,17 @@ export const STRIKES = [
 ] as const;
 export type StrikeKind = (typeof STRIKES)[number];
 
-/** The partitions that can be made of a strike's targets; others choose for themselves. */
+/** The partition shapes that can be formed from a fault's targets. Other shapes choose their own sides. */
 export const SHAPES = ["split", "one-way", "bridge"] as const;
 export type PartitionShape = (typeof SHAPES)[number];
 
-/** The nodes a strike hits, by number from 0, or chosen when it strikes. */
+/** The nodes that an injected fault hits: their indices from 0, or a selector that is resolved at injection time. */
 export type Target = readonly number[] | Selector;
 
 /**
- * `one`: any working node; `primary`, `primaries`: one of, all of those that serve; `spare`, `spares`: of those that stand
- * by; `minority`, `majority`: so many nodes, whichever; `all`; `majorities-ring`: of a partition alone.
+ * The ways to select target nodes. `one`: any working node. `primary`, `primaries`: one or all of the serving nodes.
+ * `spare`, `spares`: one or all of the standbys. `minority`, `majority`: that many arbitrary nodes. `all`: every node.
+ * `majorities-ring`: for partitions only.
  */
 export const SELECTORS = [
   "one",
@@ -55,38 +57,44 @@ export type Selector = (typeof SELECTORS)[number];
 export interface Strike {
   readonly kind: StrikeKind;
   readonly target: Target;
-  /** Of a partition: how it divides its targets from the others; a split unless told. */
+  /** For a partition, how it separates the targets from the other nodes. Defaults to "split". */
   readonly shape?: PartitionShape | undefined;
-  /** What is wrong with a node it takes down, as a failure mode that never comes by itself. A strike that hampers takes none down. */
+  /**
+   * The failure mode of a node that this fault takes down. It never occurs by itself. A fault that only degrades nodes
+   * takes none down.
+   */
   readonly mode: FailureModeSpec;
   readonly takesDown: boolean;
-  /** A node it takes down sends no heartbeats. */
+  /** True if a node that this fault takes down stops sending heartbeats. */
   readonly silences: boolean;
-  /** Share of its power that a hampered node keeps, in (0, 1]. */
+  /** The fraction of its capacity that a degraded node keeps, in (0, 1]. */
   readonly speed: number;
-  /** Share of requests and heartbeats lost, in [0, 1]. */
+  /** The fraction of requests and heartbeats lost, in [0, 1]. */
   readonly loss: number;
-  /** Seconds by which requests and heartbeats come later. */
+  /** The delay added to requests and heartbeats, in seconds. */
   readonly delay: number;
 }
 
-/** Heartbeats one by one: every node sends one each `every` seconds, and is dead after so many missed in a row. */
+/**
+ * Individually simulated heartbeats: each node sends one every `every` seconds, and is declared dead after `misses`
+ * consecutive misses.
+ */
 export interface Heartbeats {
   readonly every: number;
   readonly misses: number;
 }
 
 export interface Experiment {
-  /** The last of them may be `SUSPICION`, which nothing schedules. */
+  /** The faults to inject. The last may be `FALSE_SUSPICION_FAULT`, which is never scheduled. */
   readonly strikes: readonly Strike[];
-  /** Absent where detection is not by heartbeats: then its law is drawn. */
+  /** Absent if detection does not use heartbeats. The detection time is then drawn from its distribution. */
   readonly heartbeats?: Heartbeats | undefined;
 }
 
-/** Of what never comes by itself. */
+/** The distribution of the time to an event that never happens by itself. */
 export const NEVER = exponential({ mean: Number.POSITIVE_INFINITY });
 
-/** A failure mode that only a strike brings about, and that ends only when the strike is lifted, unless told otherwise. */
+/** Creates a failure mode that occurs only when injected and, by default, ends only when the fault is cleared. */
 export function strikeMode(name: string, own: Partial<FailureModeSpec>): FailureModeSpec {
   return {
     name,
@@ -100,7 +108,10 @@ export function strikeMode(name: string, own: Partial<FailureModeSpec>): Failure
   };
 }
 
-/** What happens to a living node whose heartbeats are lost, where the cluster acts as one: it is shut out until one is heard again. */
+/**
+ * The fault of a live node whose heartbeats are lost, under centralized failover. The node is excluded until a
+ * heartbeat arrives again.
+ */
 export const SUSPICION: Strike = {
   kind: "loss",
   target: [],

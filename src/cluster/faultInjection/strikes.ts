@@ -8,7 +8,7 @@ import { type Selector, SUSPICION } from "./strike.js";
 
 const { LOST, LATENT, BROKEN, RESTARTING } = Role;
 
-/** The strikes of an experiment, and their end. Nothing starts them but a schedule. */
+/** Injects the faults of an experiment and clears them. Only a schedule starts these activities. */
 export const strikes: ClusterPart = {
   name: "strikes",
   faults: (plant) =>
@@ -37,7 +37,7 @@ export const strikes: ClusterPart = {
         return {
           ends: { strike: (strike) => hits(own, strike), lift: (strike) => lifted(own, strike) },
           blames: { strike: (strike) => originOf[first + strike]! },
-          // A cluster that acts as one shuts out a living node that it takes for dead, until it is heard again.
+          // With centralized failover, a live node that is suspected to be dead is excluded until it is heard again.
           hears: membership
             ? {}
             : {
@@ -55,13 +55,13 @@ export const strikes: ClusterPart = {
   },
 };
 
-/** A strike hits its targets. */
+/** Injects a fault into its target nodes. */
 function hits(own: Strikes, strike: number): void {
   for (const node of targetsOf(own, strike)) strikeNode(own, strike, node);
   if (divides(own.experiment.strikes[strike]!)) divide(own);
 }
 
-/** One node is struck. What has failed already cannot be taken down again. */
+/** Injects a fault into one node. A node that has already failed cannot be taken down again. */
 function strikeNode({ experiment, nodes, signals, mark, struck, first }: Strikes, strike: number, node: NodeId): void {
   const { takesDown, delay } = experiment.strikes[strike]!;
   if (takesDown && nodes.role[node]! >= LOST) return;
@@ -71,13 +71,13 @@ function strikeNode({ experiment, nodes, signals, mark, struck, first }: Strikes
   else signals.beatsDelayed(node, delay);
 }
 
-/** The strike is over: every node it is on is as before, and joins in again. */
+/** Clears a fault from all affected nodes, which return to their previous state and rejoin. */
 function lifted(own: Strikes, strike: number): void {
   for (let node = 0; node < own.cluster.nodes; node++) if (isStruck(own, strike, node)) liftFrom(own, strike, node);
   if (divides(own.experiment.strikes[strike]!)) divide(own);
 }
 
-/** The strike is over for one node. */
+/** Clears a fault from one node. */
 function liftFrom(own: Strikes, strike: number, node: NodeId): void {
   const { nodes, signals } = own;
   own.struck[strike * nodes.role.length + node] = 0;
@@ -88,7 +88,10 @@ function liftFrom(own: Strikes, strike: number, node: NodeId): void {
   if (role === BROKEN || role === RESTARTING) signals.repairOff(node);
 }
 
-/** Over before anyone noticed: the node goes on with what it was doing; in groups, if its group has quorum. */
+/**
+ * Handles a fault that ended before it was detected. The node resumes its work, provided that its membership group, if
+ * any, has quorum.
+ */
 function unnoticed({ nodes, work, signals, gates }: Strikes, node: NodeId): void {
   const holdsSlot = nodes.slotOf[node]! >= 0 || gates.load(node) > 0;
   const wasTaking = work.unfinished[node] === 1;
@@ -98,13 +101,16 @@ function unnoticed({ nodes, work, signals, gates }: Strikes, node: NodeId): void
   signals.nodeBack(node, holdsSlot && !wasTaking);
 }
 
-/** The strike that took a node down; below 0 when something else did, or nothing. */
+/** Returns the index of the injected fault that took a node down, or a negative number if none did. */
 function strikeThatTook({ cluster, nodes, first }: Strikes, node: NodeId): number {
   const fault = nodes.fault[node]!;
   return fault < 0 ? -1 : cluster.faults[fault]!.mode - first;
 }
 
-/** A node that is down sends nothing, unless what took it down leaves its heartbeats alone, or it only looks as if it stood by. */
+/**
+ * Returns whether a node sends no heartbeats. A failed node is silent unless its fault leaves heartbeats running or it
+ * is a spare with a latent failure.
+ */
 function isSilent(own: Strikes, node: NodeId): boolean {
   const role = own.nodes.role[node]!;
   if (role < LOST || role === LATENT) return false;
@@ -112,14 +118,14 @@ function isSilent(own: Strikes, node: NodeId): boolean {
   return strike < 0 || own.experiment.strikes[strike]!.silences;
 }
 
-/** The share of a node's heartbeats that arrives. */
+/** Returns the fraction of a node's heartbeats that arrive. */
 function beatsKept(own: Strikes, node: NodeId): number {
   let kept = 1;
   for (const [strike, { loss }] of own.experiment.strikes.entries()) if (isStruck(own, strike, node)) kept *= 1 - loss;
   return kept;
 }
 
-/** The nodes a strike hits now; where there is a choice every set of so many is as likely. */
+/** Returns the nodes that a fault hits now. If there is a choice, all subsets of the right size are equally likely. */
 function targetsOf(own: Strikes, strike: number): NodeId[] {
   const { experiment, nodes, choose } = own;
   const { target } = experiment.strikes[strike]!;

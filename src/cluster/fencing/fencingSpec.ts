@@ -1,42 +1,45 @@
 import type { Law } from "../../kernel/distributions/law.js";
 
-/** How a group makes sure that a node it has lost is off before it takes over what that node did. */
+/** How a group makes sure that a lost node is off before it takes over that node's work. */
 export interface FencingSpec {
-  /** From the decision to the shot; until then it can be called off. */
+  /** Time from the decision to the fence action. Fencing can be canceled until then. */
   readonly delay: Law;
-  /** The same against a node that serves: a head start for the serving side of a pair. */
+  /** The delay for fencing a serving node, which gives the serving side of a pair a head start. */
   readonly delayIfServing: Law;
-  /** From the shot, which cannot be called off, to the node being off or the attempt having failed. */
+  /** Duration of the fence action, which cannot be canceled. It ends with the node off or the attempt failed. */
   readonly action: Law;
-  /** Probability that an attempt works, in [0, 1]. */
+  /** Probability that an attempt succeeds, in [0, 1]. */
   readonly success: number;
-  /** Attempts after which a person has to make sure; ≥ 1. */
+  /** Number of attempts before an operator must confirm that the node is off. At least 1. */
   readonly attempts: number;
-  /** Until a person has made sure. */
+  /** Time until an operator has confirmed that the node is off. */
   readonly confirm: Law;
-  /** From being fenced to having booted. */
+  /** Time from being fenced until the node has rebooted. */
   readonly reboot: Law;
-  /** Failure modes that take the fence device along with the node: it shares the node's power. */
+  /** Failure modes that also take down the fence device, because it shares the node's power. */
   readonly failsWith: readonly string[];
-  /** Instead of a fence device: nodes that lose quorum switch themselves off. Then only `confirm` and `reboot` matter beside it. */
+  /**
+   * Self-fencing instead of a fence device: nodes that lose quorum reset themselves. Of the other fields, only
+   * `confirm` and `reboot` then apply.
+   */
   readonly watchdog?: WatchdogSpec | undefined;
 }
 
-/** Self-fencing by a watchdog, as SBD does it without a disk. */
+/** Self-fencing by a watchdog, as with diskless SBD. */
 export interface WatchdogSpec {
-  /** From losing quorum at work to being off. */
+  /** Time from a working node's loss of quorum until it is off. */
   readonly timeout: Law;
-  /** From the decision that a node must be off to the others relying on it. */
+  /** Time from the decision to fence a node until the others assume that it is off. */
   readonly wait: Law;
 }
 
-/** How far the fencing of a node has come. */
+/** How far the fencing of a node has progressed. */
 export const Shot = {
   NONE: 0,
-  /** Decided; the delay before the shot is running, and it can be called off. */
+  /** Fencing is decided and the delay is running. It can still be canceled. */
   AIMED: 1,
-  /** On its way; nobody can call it off. */
+  /** The fence action has been issued and cannot be canceled. */
   FIRED: 2,
-  /** No attempt worked: a person has to make sure that the node is off. */
+  /** All attempts failed, and an operator must confirm that the node is off. */
   ASKED: 3,
 } as const;

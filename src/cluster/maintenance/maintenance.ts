@@ -12,10 +12,10 @@ const { AHEAD, DUE, UNDER_WAY, OVERRUN, DRAINING } = Stand;
 const AT_ONCE = immediate();
 
 /**
- * Planned work on nodes, one after another: a node hands over what it does where another one can take it, is down for a while, and
- * comes back. Nothing is begun while the service is out, or as many nodes are missing as may be away (one, unless told). All nodes fall due
- * together, so that those that stand by go first and the service moves no more than it must; but parts are due when those of their own node
- * are old, or one of them has failed.
+ * Rolling maintenance. Each node hands its work to another if possible, goes down for a time and returns. No work
+ * starts while the service is down or while the allowed number of nodes (default 1) is already missing. All nodes
+ * become due together, so standbys go first and the service moves no more than necessary. Component replacements are
+ * the exception: they are due per node, by age or after a failure.
  */
 export const maintenance: ClusterPart = {
   name: "maintenance",
@@ -52,7 +52,7 @@ export const maintenance: ClusterPart = {
         workBegins: { of: "whole" },
         windowCloses: { of: "upkeep" },
       },
-      /** Which of the nodes that are due is next? */
+      /** Which of the due nodes goes next. */
       choices: { workTurn: { of: "whole" } },
       bind(bench) {
         const own: Maintenance = {
@@ -102,7 +102,9 @@ export const maintenance: ClusterPart = {
   },
 };
 
-/** Work on a node is over, or not needed any more. The last one of a round is followed by the time until the next. */
+/**
+ * Marks work on a node as finished or no longer needed. The last node of a round starts the timer for the next round.
+ */
 function nothingDue(own: Maintenance, upkeep: number): void {
   const plan = planOf(own, upkeep);
   const wasAhead = own.state[upkeep] === AHEAD;
@@ -113,7 +115,10 @@ function nothingDue(own: Maintenance, upkeep: number): void {
   if (hasRounds(own, plan) && !wasAhead && upkeepsOf(own, plan).every((state) => state === AHEAD)) nextRound(own, plan);
 }
 
-/** A failed part can be replaced as soon as its node may be taken down; all of its kind are that have failed by then. */
+/**
+ * Makes the replacement of a failed component due as soon as its node may go down. All components of that kind that
+ * have failed by then are replaced.
+ */
 function partReady(own: Maintenance, node: NodeId, fault: FaultId): void {
   const upkeep = own.plans.findIndex(({ mends }) => mends === fault) * own.cluster.nodes + node;
   if (own.state[upkeep] === AHEAD) own.state[upkeep] = DUE;
@@ -123,15 +128,18 @@ const nextRound = ({ workDue, plans }: Maintenance, plan: number): void => workD
 
 const planOf = ({ cluster }: Maintenance, upkeep: number): number => Math.floor(upkeep / cluster.nodes);
 
-/** Does a plan fall due on all nodes together? */
+/** Returns whether a plan becomes due on all nodes together. */
 const hasRounds = ({ plans }: Maintenance, plan: number): boolean =>
   plans[plan]!.every !== undefined && plans[plan]!.replaces.length === 0;
 
-/** How a plan stands with each node. */
+/** Returns the state of a plan on each node. */
 const upkeepsOf = ({ state, cluster: { nodes } }: Maintenance, plan: number): Int32Array =>
   state.subarray(plan * nodes, (plan + 1) * nodes);
 
-/** After every activity: may work begin that is due? It does so once all that follows from this activity is done. */
+/**
+ * Checks after every activity whether due work can start. It starts once all consequences of this activity have been
+ * handled.
+ */
 function look(own: Maintenance): void {
   const draining = own.state.indexOf(DRAINING);
   if (draining >= 0 ? !isEmptied(own, draining) : mayBegin(own).length === 0) return;
@@ -139,7 +147,7 @@ function look(own: Maintenance): void {
   own.begins.start(0, AT_ONCE);
 }
 
-/** A node that is drained: is it empty, or lost meanwhile? Else more of what it holds may move now. */
+/** Returns whether a draining node is empty or has failed meanwhile. Otherwise first moves whatever may move now. */
 function isEmptied(own: Maintenance, upkeep: number): boolean {
   const { cluster, nodes, gates, signals, first } = own;
   const node: NodeId = upkeep % cluster.nodes;
@@ -148,14 +156,17 @@ function isEmptied(own: Maintenance, upkeep: number): boolean {
   return !gates.isToBeDrained(node);
 }
 
-/** Work begins on a node that is empty now; one that was lost meanwhile is due still. */
+/** Starts work on a node that has been drained. If it failed meanwhile, the work stays due. */
 function takeDrained(own: Maintenance): void {
   const upkeep = own.state.indexOf(DRAINING);
   if (own.nodes.role[upkeep % own.cluster.nodes] === IDLE) take(own, upkeep);
   else own.state[upkeep] = DUE;
 }
 
-/** What is due and may begin now: while the service is up, and fewer nodes are missing than may be away. */
+/**
+ * Returns the due tasks that may start now. The service must be up, and fewer nodes may be missing than the plan
+ * allows.
+ */
 function mayBegin(own: Maintenance): number[] {
   const { cluster, nodes, work, state, plans } = own;
   if (!state.includes(DUE) || work.halted[0] !== 0 || isOut(cluster, nodes, work)) return [];
@@ -170,7 +181,7 @@ function mayBegin(own: Maintenance): number[] {
   });
 }
 
-/** Does the service stay up without a node, or is it soon, on others? */
+/** Returns whether the service stays up without a node, or soon comes back up on others. */
 function isSpared(own: Maintenance, node: NodeId): boolean {
   const { cluster, nodes, work } = own;
   const { room, slots } = cluster.plant;
@@ -180,7 +191,7 @@ function isSpared(own: Maintenance, node: NodeId): boolean {
   return suffices(cluster, work, nodes.slotsIn[ACTIVE]! - 1);
 }
 
-/** Is a node down, or being emptied, for work that has waited for quiet hours? */
+/** Returns whether some node is down or draining for work that waited for off-peak hours. */
 const isQuietWork = ({ state, plans, cluster: { nodes } }: Maintenance): boolean =>
   plans.some(({ inQuietHours }, plan) => {
     if (!inQuietHours) return false;
@@ -188,7 +199,7 @@ const isQuietWork = ({ state, plans, cluster: { nodes } }: Maintenance): boolean
     return false;
   });
 
-/** Of the nodes that are due one that stands by is taken, else one that serves; among equals none comes first. */
+/** Starts work on one due node, preferring a standby to a serving node. Ties are broken at random. */
 function beginNext(own: Maintenance): void {
   const { nodes, cluster, gates, turn } = own;
   const due = mayBegin(own);
@@ -206,7 +217,7 @@ function begin(own: Maintenance, upkeep: number): void {
   else take(own, upkeep);
 }
 
-/** The node is taken down. */
+/** Takes a node down for maintenance. */
 function take(own: Maintenance, upkeep: number): void {
   const { cluster, nodes, signals, state, plans, first } = own;
   const node: NodeId = upkeep % cluster.nodes;
@@ -225,17 +236,20 @@ function take(own: Maintenance, upkeep: number): void {
   signals.toRepair(node);
 }
 
-/** A spare that failed unseen is found by whoever comes to work on it. */
+/** Detects a spare's latent failure when maintenance starts on it. */
 function findBroken({ signals }: Maintenance, node: NodeId): void {
   signals.detectionOff(node);
   signals.nodeFound(node);
 }
 
-/** Nobody else could take what a node does: it goes on with it afterwards. Another site is not asked for so little. */
+/**
+ * Returns whether a node keeps its slot during maintenance because no other node can take it. Maintenance never causes
+ * a site failover.
+ */
 const staysInPlace = ({ cluster, nodes }: Maintenance, node: NodeId): boolean =>
   nodes.slotOf[node]! >= 0 && (!cluster.hasSpares || cluster.plant.recovery !== undefined);
 
-/** The work on a node is over, or parts of it are new after a failure. */
+/** Handles the end of maintenance on a node, or the renewal of its components after a failure. */
 function repaired(own: Maintenance, node: NodeId, fault: FaultId): void {
   const plan = fault - own.first;
   if (plan < 0 || plan >= own.plans.length) return renewed(own, node, fault);
@@ -249,12 +263,12 @@ function repaired(own: Maintenance, node: NodeId, fault: FaultId): void {
   }
 }
 
-/** Parts that have just been replaced need not be replaced soon. */
+/** Restarts the replacement timers of components that have just been replaced. */
 function renewed(own: Maintenance, node: NodeId, mode: FaultId): void {
   for (const plan of own.plans.keys()) if (own.renews[plan]![mode]) nothingDue(own, plan * own.cluster.nodes + node);
 }
 
-/** A new machine has nothing due. */
+/** Clears all due work on a new machine. */
 function replaced(own: Maintenance, node: NodeId): void {
   for (const plan of own.plans.keys()) nothingDue(own, plan * own.cluster.nodes + node);
 }

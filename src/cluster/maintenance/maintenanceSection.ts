@@ -68,7 +68,7 @@ type Document = {
 type Written = z.output<typeof schema>[number];
 type Whole = Planned & { readonly nodes: number };
 
-/** `maintenance:` of a scenario. */
+/** The `maintenance:` section of a scenario. */
 export const maintenance = section({
   schema,
   reads: ["node", "nodeClasses", "pattern"],
@@ -97,7 +97,7 @@ export const maintenance = section({
       ...(one.quiet && !pattern?.hours ? [{ path: ["maintenance", i, "quiet"], ...NO_HOURS }] : []),
     ]);
   },
-  /** A chain forgets how old parts are, and when hours end. */
+  /** A Markov chain does not track the age of components or when off-peak hours end. */
   warnings({ nodes, maintenance: plans = [] }: Whole, { isSolved }): Warning[] {
     if (!isSolved) return [];
     const goesByAge = ({ replaces, every }: MaintenanceSpec) => replaces.length > 0 && every.kind !== "exponential";
@@ -123,7 +123,7 @@ function twice(written: readonly Written[], i: number): Finding[] {
   return [{ path: ["maintenance", i, "kind"], message: `${kind} is there already; say how often in one place` }];
 }
 
-/** What only work on one node after another can have. */
+/** Rejects fields that apply only to rolling maintenance. */
 function needless(
   { kind, rolling = kind !== "standstill", moves, window, replaces, quiet, atOnce }: Written,
   path: PathPart[],
@@ -142,7 +142,7 @@ function strangers({ replaces = [] }: Written, path: PathPart[], { modes }: Abou
   });
 }
 
-/** Planned work for which everything stops at once, as what else does so. */
+/** Converts maintenance that stops everything at once into service-wide disruptions. */
 export const standstills = (all: readonly MaintenanceSpec[] = []): DisruptionSpec[] =>
   all
     .filter(({ rolling }) => !rolling)

@@ -1,34 +1,34 @@
 import type { Law } from "../../kernel/distributions/law.js";
 import type { FaultId } from "../ids.js";
 
-/** Planned work for which one node after another is taken down, or a few at once. */
+/** Planned work that takes nodes down one after another, or a few at a time. */
 export interface NodeWork {
-  /** What downtime is charged to. */
+  /** The name that downtime is attributed to. */
   readonly origin: string;
   /**
-   * From the end of one round to the next, in which every node has its turn; of parts that are replaced, the age at which they are.
-   * Absent = due only on a node with a failed part that this work replaces (`mends`).
+   * The time from the end of one round over all nodes to the next or, for component replacement, the age at which it is
+   * due. If absent, the work is due only on a node with a failed component that it replaces (`mends`).
    */
   readonly every?: Law | undefined;
-  /** Nodes that may be away while it is done, broken ones among them; ≥ 1. */
+  /** The number of nodes that may be missing during the work, including failed ones; at least 1. */
   readonly atOnce: number;
-  /** How long a node is down for it. */
+  /** How long each node is down. */
   readonly takes: Law;
-  /** What a node does stands still for so long while another one takes it by plan; absent = as long as a takeover. */
+  /** How long a node's work pauses during a planned move to another node. Defaults to the takeover time. */
   readonly moves?: Law | undefined;
-  /** Announced for so long; what lasts longer is unplanned. Absent: whatever it takes is planned. */
+  /** The announced window. Downtime beyond it is unplanned. If absent, all of the downtime is planned. */
   readonly window?: Law | undefined;
-  /** It is begun when the hours begin in which least is asked; else at any time. */
+  /** If true, the work starts when off-peak hours begin. Otherwise it starts at any time. */
   readonly inQuietHours?: boolean | undefined;
-  /** Failure modes whose parts are new afterwards; when one of them is replaced after a failure, the time starts anew. */
+  /** The failure modes whose components are new afterwards. Replacing one after a failure restarts its timer. */
   readonly replaces: readonly string[];
-  /** The failure mode of which it replaces the failed parts, and no others; absent = none. */
+  /** The failure mode whose failed components, and only those, this work replaces, if any. */
   readonly mends?: FaultId | undefined;
 }
 
-/** Planned work that comes again and again. */
+/** Recurring planned maintenance. */
 export interface MaintenanceSpec extends NodeWork {
   readonly every: Law;
-  /** False: it is done on all nodes at once, and everything stops. */
+  /** If false, the work is done on all nodes at once and everything stops. */
   readonly rolling: boolean;
 }

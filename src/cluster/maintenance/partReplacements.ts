@@ -1,18 +1,21 @@
 import type { Law } from "../../kernel/distributions/law.js";
 import type { MaintenanceSpec, NodeWork } from "./maintenanceSpec.js";
 
-/** What of a class of nodes matters here. */
+/** The fields of a node class that this module reads. */
 interface Parted {
   readonly modes: readonly { readonly name: string; readonly parts: { readonly nodeDown?: Law | undefined } }[];
 }
 
-/** What of a cluster says whether nodes are taken down by plan. */
+/** The fields of a cluster specification that determine whether nodes go down for maintenance. */
 export interface Planned {
   readonly maintenance?: readonly MaintenanceSpec[] | undefined;
   readonly classes: readonly Parted[];
 }
 
-/** The planned work there is because some redundant parts can be replaced only while their node is down: a plan for each such mode. */
+/**
+ * Returns one maintenance plan for each failure mode whose redundant components can only be replaced while the node is
+ * down.
+ */
 export const partReplacements = (classes: readonly Parted[]): NodeWork[] =>
   classes
     .flatMap(({ modes }) => modes)
@@ -22,6 +25,6 @@ export const partReplacements = (classes: readonly Parted[]): NodeWork[] =>
         : [],
     );
 
-/** Is a node ever taken down by plan, while others may go on? */
+/** Returns whether a node is ever taken down for maintenance while others may keep running. */
 export const hasNodeWork = ({ maintenance = [], classes }: Planned): boolean =>
   maintenance.some(({ rolling }) => rolling) || partReplacements(classes).length > 0;

@@ -8,7 +8,10 @@ import type { NodeWork } from "./maintenanceSpec.js";
 const { ACTIVE, IDLE, TAKING } = Role;
 const PLANNED = PHASES.indexOf("planned");
 
-/** Is a node down for planned work within its window, or taking over from one that is? Then people stand by. */
+/**
+ * Returns whether a node is down for maintenance within its window, or is taking over from one that is. Operators then
+ * supervise the move.
+ */
 export function isAttended(own: Maintenance, node: NodeId): boolean {
   const { cluster, nodes, state, plans, first } = own;
   const plan = nodes.fault[node]! - first;
@@ -16,12 +19,13 @@ export function isAttended(own: Maintenance, node: NodeId): boolean {
   return nodes.role[node] === TAKING && isPlanned(own, nodes.slotOf[node]!);
 }
 
+/** Returns whether a slot was lost because of maintenance. */
 export const isPlanned = ({ cluster, work, plans, first }: Maintenance, slot: SlotId): boolean =>
   plans.some((_, p) => cluster.originOf[first + p] === work.origin[slot]);
 
 /**
- * A second of downtime is planned when the plan alone has the service down, and nothing else would: what fails meanwhile is not
- * planned, though it would have been survived otherwise.
+ * Attributes downtime to maintenance if maintenance alone takes the service down and nothing else would. A failure
+ * during maintenance is unplanned, even if it would otherwise have been survived.
  */
 export function attribute(own: Maintenance, seconds: number, sums: Float64Array, from: number): true | undefined {
   const { cluster, nodes, work } = own;
@@ -34,7 +38,10 @@ export function attribute(own: Maintenance, seconds: number, sums: Float64Array,
   return true;
 }
 
-/** Slots that only the plan keeps from being served: with their node, on their way to another one, or without room on the others. */
+/**
+ * Returns the slots that are unserved only because of maintenance: they are on the affected node, are moving to
+ * another, or find no room on the others.
+ */
 function slotsAway(own: Maintenance): SlotId[] {
   const { cluster, nodes, work, gates } = own;
   if (cluster.plant.room === undefined) {
@@ -48,18 +55,24 @@ function slotsAway(own: Maintenance): SlotId[] {
   return [...work.origin.keys()].filter((slot) => isPlanned(own, slot) && isAway(slot));
 }
 
-/** How a plan stands with a node: its time runs, it is due, it is under way, it lasts longer than announced, what the node holds moves away before it. */
+/**
+ * The state of a maintenance plan on one node: not yet due, due, under way, past its announced window, or draining the
+ * node beforehand.
+ */
 export const Stand = { AHEAD: 0, DUE: 1, UNDER_WAY: 2, OVERRUN: 3, DRAINING: 4 } as const;
 
-/** Members of the group `upkeep` are plans of nodes: plan p of node n is p · nodes + n. */
+/**
+ * The state of the maintenance mechanism, bound to a world. Each member of the group "upkeep" is a task: plan p on node
+ * n has index p · nodes + n.
+ */
 export interface Maintenance extends ClusterBench {
   readonly plans: readonly NodeWork[];
-  /** The fault that the work on a node is, of the first plan; the others follow it. */
+  /** The fault that represents the first plan's work on a node. Those of the other plans follow it. */
   readonly first: FaultId;
-  /** Of each plan and fault: are its parts new after the work? */
+  /** For each plan and fault, whether the work renews its components. */
   readonly renews: readonly (readonly boolean[])[];
   readonly state: Int32Array;
-  /** A plan falls due on all nodes; parts of one node have reached the age at which they are replaced. */
+  /** A plan becomes due on all nodes (`workDue`), or one node's components reach their replacement age (`partsOld`). */
   readonly workDue: Activity;
   readonly partsOld: Activity;
   readonly begins: Activity;

@@ -1,12 +1,13 @@
 /**
- * The few of many nodes or slots that are so just now, found without a look at all. It remembers who was so, and is no part of the
- * world: the world says how many there are, and where some are missing, as after it was put back, all are looked at.
+ * Caches the few nodes or slots, among many, that currently match a predicate, to avoid scanning all of them. It is not
+ * part of the world. The world holds their count, and if some are missing from the cache, as after a restore, it falls
+ * back to a full scan.
  */
 export class Few {
   private readonly members: number[] = [];
   private readonly isListed: Uint8Array;
 
-  /** @param rank of each, by which they are ordered; else by number. */
+  /** @param rank the sort key of each member. Default: its index. */
   constructor(
     size: number,
     private readonly isSo: (member: number) => boolean,
@@ -15,7 +16,7 @@ export class Few {
     this.isListed = new Uint8Array(size);
   }
 
-  /** This one may have become so. */
+  /** Adds a member that may have started to match. */
   note(member: number): void {
     if (this.isListed[member] === 1 || !this.isSo(member)) return;
     this.isListed[member] = 1;
@@ -25,7 +26,7 @@ export class Few {
     members[at] = member;
   }
 
-  /** All `count` of them, in order; the list holds until the next call. */
+  /** Returns all `count` matching members in order. The list is valid until the next call. */
   all(count: number): readonly number[] {
     if (count === 0) return NOBODY;
     const { members, isListed, rank } = this;

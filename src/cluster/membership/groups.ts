@@ -10,7 +10,10 @@ import { countVotes, type Poll } from "./votes/votes.js";
 
 const { LOST, LATENT } = Role;
 
-/** Groups of the nodes that work, as they are, and whether each has quorum as things are, where that can be said of a moment. */
+/**
+ * Updates the actual groups of working nodes and, unless the quorum policy depends on history, whether each actually
+ * has quorum.
+ */
 export function findGroups({ membership, state, nodes }: GroupsBench): void {
   const { there } = membership.room;
   for (let node = 0; node < there.length; node++) there[node] = nodes.role[node]! < LOST ? 1 : 0;
@@ -21,12 +24,12 @@ export function findGroups({ membership, state, nodes }: GroupsBench): void {
   state.parts[0] = parts;
 }
 
-/** Do the others see a node with this role as one of them, were it connected? */
+/** Returns whether a connected node with this role appears to the others as a live member. */
 export const looksAlive = (role: number): boolean => role <= LOST || role === LATENT;
 
 /**
- * The same as the nodes see it: who is not taken for dead, over the wires not known to be down. Where who has quorum
- * depends on what went before, it has it as things are when it works.
+ * Updates the groups as the nodes perceive them: nodes not declared dead, over links not known to be down. If the
+ * quorum policy depends on history, a working node's actual quorum equals its perceived one.
  */
 export function findSeenGroups({ membership, state, nodes, gates }: GroupsBench): void {
   const { there } = membership.room;
@@ -44,7 +47,7 @@ interface Condition {
   readonly ports: Int32Array;
   readonly partitions: Contact["partitions"];
   readonly watch: Int32Array;
-  /** On a platform, the `Reach` of each node. */
+  /** The `ClientReachability` of each node. Set only on a platform. */
   readonly reach: Int32Array | undefined;
 }
 
@@ -58,7 +61,7 @@ const asThingsAre = ({ partitions }: Membership, state: MembershipWorld): Condit
   reach: state.isolation?.reach,
 });
 
-/** What the nodes know of wires, ports and partitions. */
+/** Returns the state of links, ports and partitions as the nodes know it. */
 const asKnown = ({ partitions }: Membership, state: MembershipWorld, watch: Int32Array = NOBODY): Condition => ({
   wires: state.wireSeen,
   ports: state.portSeen,
@@ -81,7 +84,10 @@ function contactOf({ topology, room }: Membership, { wires, ports, partitions, w
   return { fabric: room.fabric, portDown: ports, there: room.there, partitions, watch };
 }
 
-/** A witness in a place of its own is reached by all that clients reach; one in a rack by those whom the network joins with that rack's switch. */
+/**
+ * Returns whether a node can reach the witness. An independent witness is reachable from every node that clients reach.
+ * One in a rack is reachable from nodes connected to that rack's switch.
+ */
 function reachesRackOfWitness(
   { plan, topology }: Membership,
   contact: Contact,
@@ -97,13 +103,13 @@ function reachesRackOfWitness(
   return false;
 }
 
-/** Would the nodes, were all of them alive, find themselves in other groups than they know of? */
+/** Returns whether the groups differ from those the nodes know of, assuming that all nodes are alive. */
 export function contactChanged(membership: Membership, state: MembershipWorld): boolean {
   const seen = groupsOfAll(membership, asKnown(membership, state));
   return groupsAsWired(membership, state).some((lowest, node) => lowest !== seen[node]);
 }
 
-/** Would all nodes, were they alive, be of one group as things are? */
+/** Returns whether all nodes would actually form one group if they were all alive. */
 export function isWhole(membership: Membership, state: MembershipWorld): boolean {
   const { topology, plan, room } = membership;
   if (topology.rings > 1 || topology.nodes === 1 || state.partitionOn.includes(1))
@@ -118,13 +124,13 @@ export function isWhole(membership: Membership, state: MembershipWorld): boolean
 export const groupsAsWired = (membership: Membership, state: MembershipWorld): Int32Array =>
   groupsOfAll(membership, asThingsAre(membership, state));
 
-/** Brings the nodes' view of the network up to date, so that they find themselves in the groups that there really are. */
+/** Updates the nodes' view of the network, so that their perceived groups match the actual ones. */
 export function regroupNow(membership: Membership, state: MembershipWorld): void {
   learnNetwork(state);
   state.whole[0] = isWhole(membership, state) ? 1 : 0;
 }
 
-/** From now on the nodes know which wires and ports are down, and which partitions there are. */
+/** Makes the current state of links, switches, ports and partitions known to the nodes. */
 export function learnNetwork(state: MembershipWorld): void {
   state.wireSeen.set(state.wireDown);
   state.portSeen.set(state.portDown);
@@ -140,7 +146,7 @@ function groupsOfAll(membership: Membership, condition: Condition): Int32Array {
   return group;
 }
 
-/** Are there two nodes with a role that, as things are, do not hear one another, or of which one is taken for dead? */
+/** Returns whether two nodes with the given role actually cannot reach each other, or one of them is suspected dead. */
 export function areApart({ membership, state, nodes }: GroupsBench, role: number): boolean {
   const { topology, room } = membership;
   for (let node = 0; node < room.there.length; node++) room.there[node] = nodes.role[node] === role ? 1 : 0;

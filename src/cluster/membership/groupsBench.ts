@@ -6,13 +6,13 @@ import type { Membership } from "./membership.js";
 import { MembershipWorld } from "./membershipWorld.js";
 import type { Rosters } from "./rosters.js";
 
-/** What the parts of a cluster are bound to whose nodes may not all reach one another: who reaches whom, as it is and as they know it. */
+/** Binding context for the mechanisms of a partitionable cluster. It adds the actual and the perceived connectivity. */
 export interface GroupsBench extends ClusterBench {
   readonly membership: Membership;
   readonly state: MembershipWorld;
 }
 
-/** Groups of nodes that judge for themselves, bound to a world. */
+/** Binding context of the group mechanism, in which each group of connected nodes decides for itself. */
 export interface Groups extends GroupsBench {
   readonly regroup: Activity;
   readonly stop: Activity;
@@ -21,19 +21,22 @@ export interface Groups extends GroupsBench {
   readonly isolation: Isolation | null;
 }
 
-/** Adds to a bench what membership needs; each part of it writes only the state it owns. */
+/** Extends a cluster context with the membership and its state. Each mechanism writes only the state that it owns. */
 export function withGroups(bench: ClusterBench): GroupsBench {
   const membership = bench.cluster.membership!;
   return { membership, state: new MembershipWorld(membership, bench.layout, bench.cells), ...bench };
 }
 
-/** Where nobody counts votes, only nodes can be missing. */
+/** Returns whether quorum is enforced. If not, a slot can only be waiting for a node. */
 export function needsQuorum({ membership }: GroupsBench): boolean {
   const { policy, whenLost } = membership.plan.quorum;
   return policy !== "none" && whenLost !== "ignore";
 }
 
-/** May a node serve? With writes that need a majority that is as things are, else as its group sees them. */
+/**
+ * Returns whether a node may serve. This follows actual quorum if writes need a majority, and otherwise its group's
+ * perceived quorum.
+ */
 export function mayServe(own: Groups, node: NodeId): boolean {
   const { able, may } = own.state;
   return (own.membership.plan.quorum.commits ? able[node] : may[node]) === 1;

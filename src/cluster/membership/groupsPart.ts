@@ -14,7 +14,10 @@ import { Rosters } from "./rosters.js";
 import { attributeInGroups } from "./serving/phases.js";
 import { claimServed, giveUp, stopServing, vacate } from "./serving/writers.js";
 
-/** A cluster whose nodes may not all reach one another: after every activity each group of them judges anew. */
+/**
+ * Mechanism for a partitionable cluster: after every activity, each group of connected nodes reevaluates its quorum and
+ * slots.
+ */
 export const groups: ClusterPart = {
   name: "groups",
   build({ membership }) {
@@ -42,9 +45,9 @@ export const groups: ClusterPart = {
         ...(added?.groups ?? []),
       ],
       activities: {
-        /** The nodes notice that they reach one another in other groups than before. */
+        /** The nodes detect that their groups have changed. */
         regroup: { of: "whole", reaction: true },
-        /** A node without quorum has stopped what it did. */
+        /** A node without quorum finishes stopping its service. */
         stop: { of: "node", reaction: true },
         ...added?.activities,
       },
@@ -112,14 +115,20 @@ function worked(own: Groups, node: NodeId): void {
   else serve(own, node);
 }
 
-/** A node that still holds a slot waits until its group says whether it may serve; another one stands by. */
+/**
+ * Handles a repaired node. If it still holds a slot, it waits for its group to let it serve. Otherwise it becomes a
+ * standby.
+ */
 function nodeBack({ nodes, work }: Groups, node: NodeId, asBefore: boolean): void {
   const holdsSlot = nodes.slotOf[node]! >= 0;
   if (holdsSlot) work.unfinished[node] = asBefore ? 0 : 1;
   become(nodes, node, holdsSlot ? Role.STOPPED : Role.IDLE);
 }
 
-/** Which change, come or gone, the nodes are about to notice: of a wire first, then of a port, then a partition. */
+/**
+ * Returns the origin of the network change that the nodes are about to detect, checking links and switches first, then
+ * ports, then partitions.
+ */
 function causeUnseen({ membership, state }: Groups): OriginId {
   const { wireOrigin, portOrigin, partitionOrigin } = membership;
   const changed = (now: Int32Array, seen: Int32Array) => now.findIndex((value, i) => value !== seen[i]);
@@ -129,7 +138,7 @@ function causeUnseen({ membership, state }: Groups): OriginId {
   return changed(state.partitionOn, state.partitionSeen) >= 0 ? partitionOrigin : -1;
 }
 
-/** Who reaches whom may have changed: if so, the nodes notice after a while, which begins anew with each change. */
+/** Handles a possible change of connectivity. The nodes detect it after a delay, which restarts with each change. */
 function contactTurned(own: Groups): void {
   const { membership, state } = own;
   const wasWhole = state.whole[0] === 1;

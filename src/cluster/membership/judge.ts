@@ -15,12 +15,11 @@ import { findCutOff, followNode, isUnited } from "./united.js";
 const { IDLE, ACTIVE, STOPPED, RIVAL, LOST } = Role;
 
 /**
- * The decision tree of a cluster whose nodes may not all reach one another, gone through after every activity. Each group
- * judges alone, from what its nodes see: can the servers communicate? Then all is well. If not: does the group have quorum?
- * Without it, it stops what it does. With it, it makes sure that the nodes it has lost are off, and takes their work over.
- * `origin` is the fault that has just happened, to which a loss is charged; −1 = none.
- *
- * In a united cluster that stays one, only the nodes that have turned are judged anew: nothing is new for the others.
+ * Runs the decision tree of a partitionable cluster, after every activity. Each group decides alone, from what its
+ * nodes perceive. If all servers can communicate, nothing happens. Otherwise a group without quorum stops serving, and
+ * a group with quorum fences the nodes it lost and takes over their slots.
+ * While the cluster stays converged (see `isMembershipConverged`), only the nodes that changed are reevaluated.
+ * @param origin the fault that just occurred, to which any loss is attributed, or −1 for none.
  */
 export function judge(own: Groups, origin: OriginId): void {
   const { united, cutOff } = own.state;
@@ -62,7 +61,7 @@ export function judge(own: Groups, origin: OriginId): void {
   united[0] = isUnited(own) ? 1 : 0;
 }
 
-/** Tells observers of the first `count` of these nodes whose standing has changed, and has them do as they may. */
+/** Marks quorum changes of the first `count` of these nodes for observers, and enforces quorum on them. */
 function judgeNodes(own: Groups, nodes: Int32Array, count: number, why: OriginId): void {
   const { before } = own.membership.room;
   const { may } = own.state;
@@ -70,13 +69,16 @@ function judgeNodes(own: Groups, nodes: Int32Array, count: number, why: OriginId
     const node = nodes[i]!;
     if (may[node] === before[node] || own.nodes.role[node]! >= LOST) continue;
     own.mark(may[node] === 1 ? Mark.QUORUM_HELD : Mark.QUORUM_LOST, node);
-    // It works again, or is in touch again, and stands by.
+    // The node works or is reachable again, and becomes a standby.
     if (may[node] === 1 && own.nodes.role[node] === IDLE) own.signals.serverBack(node);
   }
   for (let i = 0; i < count; i++) obeyQuorum(own, nodes[i]!, why);
 }
 
-/** A node that serves without quorum is stopped after a while, or at once; a stopped one goes on when its group has quorum again. */
+/**
+ * Stops a node that serves without quorum, at once or after a delay, and resumes a stopped node when its group regains
+ * quorum.
+ */
 function obeyQuorum(own: Groups, node: NodeId, why: OriginId): void {
   const { stopping } = own.state;
   const { quorum } = own.membership.plan;
@@ -106,7 +108,7 @@ function resume(own: Groups, node: NodeId): void {
   else serve(own, node);
 }
 
-/** What only the observer sees: whether a slot has two writers. */
+/** Records whether any slot has two writers. Only the observer can know this, not the nodes. */
 function noteWriters(own: Groups): void {
   const { split } = own.state;
   const now = hasTwoWriters(own) ? 1 : 0;
@@ -114,7 +116,7 @@ function noteWriters(own: Groups): void {
   split[0] = now;
 }
 
-/** A slot served twice; or, where every node writes, two that do and do not hear one another. */
+/** Returns whether a slot is served twice or, where every node writes, two writers cannot reach each other. */
 function hasTwoWriters(own: Groups): boolean {
   if (own.cluster.hasSpares) return own.nodes.count[RIVAL]! > 0;
   const { isolation } = own;

@@ -8,34 +8,37 @@ import { majority } from "../quorum/majority.js";
 import type { QuorumSpec } from "../quorum/quorumSpec.js";
 import type { MembershipPlan } from "./membershipPlan.js";
 
-/** A membership plan unfolded: everything numbered, and room to reckon in. */
+/** A membership plan in indexed form, with scratch buffers for evaluating it. */
 export interface Membership {
   readonly plan: MembershipPlan;
   readonly topology: Topology;
-  /** Votes of each node; votes that make a quorum, the witness's counted. */
+  /** The votes of each node, the total including the witness, and the votes needed for quorum. */
   readonly votes: Int32Array;
   readonly total: number;
   readonly need: number;
-  /** The most votes a node has; how many of all the nodes' votes may be missing while the others make a quorum, without a witness. */
+  /**
+   * The most votes that any node has, and how many node votes can be lost while the rest keep quorum without the
+   * witness.
+   */
   readonly mostVotes: number;
   readonly spareVotes: number;
-  /** How corosync counts; null where it does not. */
+  /** Corosync's votequorum rules, or null under another policy. */
   readonly votequorum: VotequorumRules | null;
-  /** Index of the fault of a node that was switched off by others. */
+  /** Index of the fault of a node that was fenced. */
   readonly fenced: FaultId;
-  /** Does the fence device go down with a node that fails by this fault? */
+  /** Per fault: whether the node's fence device goes down with it. */
   readonly sharesPower: readonly boolean[];
-  /** Origins of what the network and the witness bring about, by wire; of ports; of the witness. */
+  /** Downtime origins of each link or switch, of ports, and of the witness. */
   readonly wireOrigin: Int32Array;
   readonly portOrigin: OriginId;
   readonly witnessOrigin: OriginId;
-  /** The partitions there may be, those that only an experiment brings about first. */
+  /** The possible partitions, with the injected ones first. */
   readonly partitions: readonly PartitionKind[];
-  /** How many of them those are. */
+  /** Number of partitions that only an experiment injects. */
   readonly struck: number;
   readonly partitionOrigin: OriginId;
   readonly suspicionOrigin: OriginId;
-  /** Room for reckoning: nothing here outlasts one judgement. */
+  /** Scratch buffers, valid only during one evaluation. */
   readonly room: {
     readonly fabric: Int32Array;
     readonly there: Int32Array;
@@ -43,12 +46,12 @@ export interface Membership {
     readonly want: Set<number>;
     readonly before: Int32Array;
     readonly turned: Int32Array;
-    /** The numbers of all nodes. */
+    /** The indexes of all nodes. */
     readonly everyone: Int32Array;
   };
 }
 
-/** What a cluster has besides its nodes and slots when its membership matters. */
+/** Compiles a membership plan into its indexed form. */
 export function unfoldMembership(
   plan: MembershipPlan,
   faults: readonly Fault[],
@@ -97,9 +100,9 @@ function rulesOf({ policy, votequorum, witness }: QuorumSpec, votes: Int32Array)
 }
 
 /**
- * Of each node its rack and votes in a word: nodes that differ in either are not interchangeable. No two are where each
- * remembers the others by name, as corosync may, nor where several groups of like nodes may act, which then do so in the
- * order of their numbers.
+ * Returns a key per node, made of its rack and votes. Only nodes with equal keys are interchangeable. All keys differ
+ * if nodes remember each other by identity, as Corosync may, or if several groups of identical nodes can act, because
+ * those act in index order.
  */
 export function standings(membership: Membership): string[] {
   const { topology, votes, votequorum } = membership;

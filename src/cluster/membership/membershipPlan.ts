@@ -6,22 +6,25 @@ import type { QuorumSpec } from "../quorum/quorumSpec.js";
 import type { ClusterSpec } from "../spec.js";
 import type { PartitionHandling } from "./isolation/partitionHandling.js";
 
-/** How the nodes of a cluster find out whom they reach, who may go on, and what they do about the others. */
+/** How the nodes of a cluster detect connectivity, which of them may keep serving, and how they fence the others. */
 export interface MembershipPlan {
   readonly network: NetworkSpec;
   readonly quorum: QuorumSpec;
   readonly fencing: FencingSpec | undefined;
   /** How the platform handles network faults; absent if the cluster has no platform. */
   readonly handling?: PartitionHandling | undefined;
-  /** Partitions that come only when something else says so, as an experiment does; they stand before those of the network. */
+  /** Partitions that occur only when injected, as by an experiment. They are indexed before the network's own. */
   readonly struck?: readonly PartitionKind[] | undefined;
-  /** True where heartbeats are played one by one, as in an experiment: then they alone say who is taken for dead. */
+  /**
+   * True if heartbeats are simulated individually, as in an experiment. They alone then determine which nodes are
+   * suspected.
+   */
   readonly beats?: boolean | undefined;
 }
 
 const atOnce = immediate();
 
-/** All nodes in one rack, on one ring that never fails. */
+/** Returns a network with all nodes in one rack, on one ring that never fails. */
 export const oneRack = (nodes: number): NetworkSpec => ({
   racks: [{ name: "rack", nodes }],
   rings: 1,
@@ -30,24 +33,30 @@ export const oneRack = (nodes: number): NetworkSpec => ({
   resync: atOnce,
 });
 
-/** A cluster that asks nobody's leave: what holds when a network or fencing is given and no quorum. */
+/** The quorum spec that requires no quorum. It applies when a scenario has a network or fencing but no `quorum:`. */
 export const NO_QUORUM: QuorumSpec = { policy: "none", commits: false, whenLost: "ignore", stop: atOnce };
 
-/** What a specification says about membership; undefined when it says nothing, and the cluster acts as one. */
+/**
+ * Returns the membership plan of a cluster spec, or undefined if the spec has no network, quorum or fencing and
+ * failover is centralized.
+ */
 export function membershipPlan(spec: ClusterSpec): MembershipPlan | undefined {
   const { nodes, network, quorum = spec.platformQuorum, fencing, partitionHandling: handling } = spec;
   if (!network && !quorum && !fencing) return undefined;
   return withHandling({ network: network ?? oneRack(nodes), quorum: quorum ?? NO_QUORUM, fencing }, handling);
 }
 
-/** The plan with a platform's quorum and its handling of network faults, if there is any. */
+/** Returns the plan with a platform's quorum and its handling of network faults, if there is any. */
 export function withHandling(plan: MembershipPlan, handling: PartitionHandling | undefined): MembershipPlan {
   if (!handling) return plan;
   const { network, quorum = plan.quorum } = handling;
   return { ...plan, network, quorum, handling };
 }
 
-/** The same for a replicated state machine, where every write needs a majority unless the specification says otherwise. */
+/**
+ * Returns the membership plan of a replicated state machine, in which every write needs quorum: a majority, unless the
+ * spec says otherwise.
+ */
 export function consensusPlan(spec: ClusterSpec): MembershipPlan {
   const quorum: QuorumSpec = { policy: "majority", commits: true, whenLost: "stop", stop: atOnce };
   const plan = {

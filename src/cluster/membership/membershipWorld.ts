@@ -4,51 +4,60 @@ import { type DynamicVotes, dynamicVotesOf } from "../quorum/dynamic/dynamicWorl
 import { type IsolationState, viewIsolation } from "./isolation/isolationState.js";
 import type { Membership } from "./membership.js";
 
-/** The part of a cluster's world that has to do with who reaches whom: views into the same cells. */
+/** The connectivity and quorum state of a cluster, as views into the world's cells. */
 export class MembershipWorld {
-  /** Of each wire and port: 1 = it is down; 1 = the nodes know that it is. */
+  /** Per link, switch and port: 1 if it is down, and 1 if the nodes know that it is down. */
   readonly wireDown: Int32Array;
   readonly wireSeen: Int32Array;
   readonly portDown: Int32Array;
   readonly portSeen: Int32Array;
-  /** Of each partition: 1 = it is there; 1 = the nodes know it. Of each node and partition the side it is on, and as known. */
+  /**
+   * Per partition: 1 if it is active, and 1 if the nodes know of it. Per node and partition: the node's actual side and
+   * its known side.
+   */
   readonly partitionOn: Int32Array;
   readonly partitionSeen: Int32Array;
   readonly sides: Int32Array;
   readonly sidesSeen: Int32Array;
-  /** Of each node, where heartbeats get lost: 0 = it is down, 1 = its heartbeats are watched, 2 = it is taken for dead. */
+  /** Per node, if heartbeats can be lost: 0 = down, 1 = monitored, 2 = suspected dead. */
   readonly watch: Int32Array;
-  /** One cell: how many are taken for dead. */
+  /** One cell: the number of suspected nodes. */
   readonly suspects: Int32Array;
-  /** One cell when there is a witness: 1 = it is down. */
+  /** One cell if there is a witness: 1 while it is down. */
   readonly witnessDown: Int32Array;
-  /** Of each node: the next one that serves, or is about to serve, the slot of this one; −1 = none. */
+  /** Per node: the next node that serves or is about to serve the same slot, or −1. */
   readonly next: Int32Array;
-  /** Of each node: 0, or 1 + the origin because of which it is about to be stopped. */
+  /** Per node: 0, or 1 + the origin of the fault for which it is being stopped. */
   readonly stopping: Int32Array;
-  /** Of each node: the lowest node of its group, as it is and as the nodes know it; −1 = it is not there. */
+  /** Per node: the lowest node of its actual group and of its perceived group, or −1 if it is absent. */
   readonly group: Int32Array;
   readonly seenGroup: Int32Array;
-  /** Of each node: 1 = its group has quorum as the nodes see it; 1 = it has as things are. */
+  /** Per node: 1 if its group has quorum as the nodes perceive it (`may`), and in reality (`able`). */
   readonly may: Int32Array;
   readonly able: Int32Array;
-  /** 1 = some slot has two writers; groups in which nodes work. */
+  /** `split` is 1 while some slot has two writers. `parts` is the number of groups with working nodes. */
   readonly split: Int32Array;
   readonly parts: Int32Array;
-  /** 1 = were all nodes alive, all would hear all, and they know it; 1 = at the last judgement the cluster was united (`isUnited`). */
+  /**
+   * `whole` is 1 if the network is fully connected and the nodes know it. `united` is 1 if the cluster was converged at
+   * the last evaluation (see `isMembershipConverged`).
+   */
   readonly whole: Int32Array;
   readonly united: Int32Array;
-  /** While it is united: how many nodes are cut off from the others, and of each rack 0 = it is not, −1 = its switch is down, else 1 + its part of the network. */
+  /**
+   * While the cluster is converged: the number of nodes that are cut off, and per rack 0 = connected, −1 = its switch
+   * is down, otherwise 1 + its network segment.
+   */
   readonly cutOff: Int32Array;
   readonly rackCutOff: Int32Array;
   private readonly rackOf: Int32Array;
 
-  /** What corosync's daemons know; null where they do not count the votes. */
+  /** State of the Corosync daemons, or null under another quorum policy. */
   readonly votequorum: VotequorumWorld | null;
-  /** Who has a vote in a Windows failover cluster; null where votes do not follow the membership. */
+  /** The votes of a Windows failover cluster, or null without dynamic quorum. */
   readonly dynamic: DynamicVotes | null;
 
-  /** Which nodes are cut off, and how far the platform is with that; null without a platform. */
+  /** Which nodes are cut off and how far the platform has reacted, or null without a platform. */
   readonly isolation: IsolationState | null;
 
   constructor({ votequorum, plan, topology }: Membership, layout: Layout, cells: Int32Array) {
@@ -82,12 +91,12 @@ export class MembershipWorld {
     this.dynamic = plan.quorum.policy === "dynamic" ? dynamicVotesOf(layout, cells) : null;
   }
 
-  /** Is a node cut off from a united cluster? */
+  /** Returns whether a node is cut off from a converged cluster. */
   isCutOff(node: number): boolean {
     return this.cutOff[0]! > 0 && this.islandOf(node) !== 0;
   }
 
-  /** Where a node is: 0 = with the others, −1 = alone, else with those of the same number. */
+  /** Returns a node's island: 0 = the main group, −1 = isolated, otherwise an id shared with the nodes it can reach. */
   islandOf(node: number): number {
     return this.portDown.length > 0 && this.portDown[node] === 1 ? -1 : this.rackCutOff[this.rackOf[node]!]!;
   }

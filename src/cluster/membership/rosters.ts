@@ -4,18 +4,18 @@ import { Role } from "../vocabulary.js";
 import { Few } from "./few.js";
 import type { MembershipWorld } from "./membershipWorld.js";
 
-/** Where groups find those that they have to see to, among thousands with whom all is well. */
+/** Short lists of the nodes and slots that need attention, so that groups need not scan thousands of healthy nodes. */
 export class Rosters {
   readonly idle: Few;
   readonly latent: Few;
-  /** Nodes that are known to be gone and still hold a slot. */
+  /** Nodes that have been declared down and still hold a slot. */
   readonly broken: Few;
-  /** Nodes that hold a slot and do not serve it. */
+  /** Nodes that hold a slot but do not serve it. */
   readonly unserving: Few;
   readonly cutOff: Few;
-  /** Slots that wait, by their turn. */
+  /** Waiting slots, in queue order. */
   readonly waiting: Few;
-  /** Of each slot the node that was last seen to hold it. */
+  /** Per slot: the node last seen holding it. */
   readonly holder: Int32Array;
   private readonly slotOf: Int32Array;
 
@@ -31,7 +31,7 @@ export class Rosters {
     this.slotOf = slotOf;
   }
 
-  /** A node has another role, or another slot. */
+  /** Updates the lists after a node's role or slot has changed. */
   note(node: NodeId): void {
     const slot = this.slotOf[node]!;
     if (slot < 0) {

@@ -1,7 +1,10 @@
 import type { OriginId } from "../ids.js";
 import type { GroupsBench } from "./groupsBench.js";
 
-/** What is wrong just now, for a loss that no fault has brought about this very moment: the network first, then the nodes. */
+/**
+ * Returns the ongoing fault to which a loss is attributed when no fault has just occurred. Network faults come before
+ * node faults.
+ */
 export function standingCause(own: GroupsBench): OriginId {
   const { wireOrigin, portOrigin, witnessOrigin, partitionOrigin, suspicionOrigin } = own.membership;
   const { wireDown, portDown, partitionOn, suspects, witnessDown } = own.state;

@@ -10,9 +10,10 @@ import type { MembershipWorld } from "./membershipWorld.js";
 const { CLAIMING, RIVAL, LOST } = Role;
 
 /**
- * Is the cluster united: does everybody hear everybody and know it, does no slot have two that claim it, and do those who work have
- * quorum by their own votes? Told without a look at single nodes; false also where who has quorum depends on what went before.
- * Among thousands some card or switch is always down: nodes that `findCutOff` has set aside do not count.
+ * Returns whether the cluster is converged: all nodes reach each other and know it, no slot has two claimants, and the
+ * working nodes have quorum by their own votes. This needs no scan of the nodes, and is always false if quorum depends
+ * on history. In a large cluster some NIC or switch is always down, so nodes excluded by `excludeCutOffNodes` are
+ * ignored.
  */
 export function isUnited({ state, nodes, membership }: GroupsBench): boolean {
   const cutOff = state.cutOff[0]!;
@@ -24,8 +25,8 @@ export function isUnited({ state, nodes, membership }: GroupsBench): boolean {
 }
 
 /**
- * Sets aside the nodes that cannot reach those with quorum, where nothing that happens among these is news to them: on one ring without
- * partitions, once all know what is down.
+ * Excludes the nodes that cannot reach the quorate group, if nothing that happens in that group can affect them. This
+ * holds on a single ring without partitions, once all faults are known.
  */
 export function findCutOff(own: GroupsBench): void {
   const { state, membership } = own;
@@ -46,7 +47,7 @@ export function findCutOff(own: GroupsBench): void {
   state.cutOff[0] = count;
 }
 
-/** Would any so many nodes have quorum, without a witness? */
+/** Returns whether any `working` nodes would have quorum without a witness. */
 function haveQuorum(
   { plan: { quorum }, spareVotes, mostVotes, votes }: GroupsBench["membership"],
   working: number,
@@ -56,7 +57,7 @@ function haveQuorum(
   return (votes.length - working) * mostVotes <= spareVotes;
 }
 
-/** In a united cluster a node comes or goes, as it is and as the others see it. */
+/** Updates the actual and perceived groups of a converged cluster when a node joins or leaves. */
 export function followNode(own: Groups, node: NodeId): void {
   const { state, nodes } = own;
   const role = nodes.role[node]!;
@@ -69,7 +70,10 @@ export function followNode(own: Groups, node: NodeId): void {
   follow(state, state.seenGroup, state.may, node, looksAlive(role));
 }
 
-/** One that is cut off has no quorum either way. @returns how many groups there are more. */
+/**
+ * Updates the group of a node that is cut off, which has no quorum either way.
+ * @returns the change in the number of groups.
+ */
 function followCutOff({ state, rosters }: Groups, group: Int32Array, node: NodeId, isThere: boolean): number {
   if (group[node]! >= 0 === isThere) return 0;
   group[node] = isThere ? node : -1;
@@ -81,7 +85,7 @@ function followCutOff({ state, rosters }: Groups, group: Int32Array, node: NodeI
   return members.length === 0 ? -1 : 0;
 }
 
-/** Its group has the number of its lowest node. */
+/** Adds a node to the main group or removes it. A group's id is its lowest node. */
 function follow(state: MembershipWorld, group: Int32Array, holds: Int32Array, node: NodeId, isThere: boolean): void {
   if (group[node]! >= 0 === isThere) return;
   const lowest = lowestOf(state, group);
@@ -92,7 +96,7 @@ function follow(state: MembershipWorld, group: Int32Array, holds: Int32Array, no
   for (let other = now; other < group.length; other++) if (group[other] === lowest) group[other] = now;
 }
 
-/** The first node of the group of a united cluster. */
+/** Returns the id of a converged cluster's main group, which is its lowest node. */
 export function lowestOf(state: MembershipWorld, group: Int32Array): number {
   let node = 0;
   while (group[node]! < 0 || state.isCutOff(node)) node++;

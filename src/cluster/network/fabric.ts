@@ -1,8 +1,9 @@
 import type { Topology } from "./topology.js";
 
 /**
- * Joins the switches that reach one another: fabric[s] is the lowest switch that switch s reaches, −1 when it is down.
- * `down` is 1 for each wire that does not work. Union-find with path halving: one pass over the wires.
+ * Computes the connected components of the switches: `fabric[s]` becomes the lowest switch that switch s reaches, or −1
+ * if it is down. `down` is 1 for each failed link or switch. Uses union-find with path halving, in one pass over the
+ * links.
  */
 export function joinSwitches(topology: Topology, down: Int32Array, fabric: Int32Array): void {
   const { from, to, switchWire } = topology;

@@ -1,31 +1,37 @@
 import { cuts, type PartitionKind } from "./partitions.js";
 import type { Topology } from "./topology.js";
 
-/** Who is connected to what at one moment, as far as groups of nodes go. */
+/** A snapshot of the connectivity that determines the groups of nodes. */
 export interface Contact {
-  /** Of each switch the part of the network it is in; −1 = it is down (see `joinSwitches`). */
+  /** Per switch: its network segment, or −1 if it is down (see `findConnectedSwitches`). */
   readonly fabric: Int32Array;
-  /** Of each port 1 = it is down. Empty when ports never fail. */
+  /** Per port: 1 if it is down. Empty if ports never fail. */
   readonly portDown: Int32Array;
-  /** Of each node: 1 = it is there. */
+  /** Per node: 1 if it is present. */
   readonly there: Int32Array;
-  /** The partitions there may be. */
+  /** The possible partitions. */
   readonly partitions: Divisions;
-  /** Of each node: 2 = it is taken for dead and stands alone. Empty where nobody is. */
+  /** Per node: `NODE_SUSPECTED` if it is suspected dead and so forms its own group. Empty if no node can be. */
   readonly watch: Int32Array;
 }
 
-/** Partitions, which of them are on, and where each puts every node: node n in partition p is sides[n · partitions + p]. */
+/**
+ * The partitions, which of them are active, and each node's side: that of node n in partition p is sides[n · partitions
+ * + p].
+ */
 interface Divisions {
   readonly kinds: readonly PartitionKind[];
   readonly on: Int32Array;
   readonly sides: Int32Array;
 }
 
-/** A living node that the others take for dead. */
+/** The monitoring state of a live node that the others consider dead. */
 export const SUSPECTED = 2;
 
-/** Is node b kept from hearing node a, or a from hearing b, though the network joins them? */
+/**
+ * Returns whether a partition or a suspicion blocks messages between two nodes in either direction, although the
+ * network connects them.
+ */
 function isCut({ partitions, watch }: Contact, a: number, b: number, nodes: number): boolean {
   if (watch[a] === SUSPECTED || watch[b] === SUSPECTED) return true;
   const { kinds, on, sides } = partitions;
@@ -39,12 +45,12 @@ function isCut({ partitions, watch }: Contact, a: number, b: number, nodes: numb
 }
 
 /**
- * Groups of nodes that hear one another: group[node] is the lowest member of its group, −1 for a node that is not there.
- *
- * A group is a clique: each member hears and is heard by each other one, as the membership of Corosync's totem demands.
- * On one ring that is simply who is on the same part of the network. With several rings, or partitions, hearing need not be
- * transitive; then the station that most others hear comes first and takes those into its group that all hear one another, the most
- * heard first; what is left forms groups alike.
+ * Groups the nodes that can communicate: `group[node]` becomes the lowest member of its group, or −1 for an absent
+ * node.
+ * A group is a clique, in which every member hears every other, as Corosync's Totem membership requires. On one ring,
+ * that is simply a network segment. With several rings or with partitions, connectivity need not be transitive, and
+ * cliques are built greedily: the best-connected class of nodes goes first and adds the classes that all hear each
+ * other, best-connected first. The remaining nodes are grouped the same way.
  */
 export function groupNodes(topology: Topology, contact: Contact, group: Int32Array): void {
   const isCut = contact.partitions.on.includes(1);
@@ -53,7 +59,10 @@ export function groupNodes(topology: Topology, contact: Contact, group: Int32Arr
   else groupStations(topology, contact, group);
 }
 
-/** Are all nodes that are there on the same part of some ring, and nobody taken for dead? Then it does not matter what of the others is down. */
+/**
+ * Returns whether some ring connects all present nodes and none is suspected. Faults on the other rings then do not
+ * matter.
+ */
 function someRingJoinsAll(topology: Topology, contact: Contact): boolean {
   const { there, watch } = contact;
   if (watch.includes(SUSPECTED)) return false;
@@ -78,7 +87,7 @@ function groupAll({ there }: Contact, group: Int32Array): void {
 
 function groupOnOneRing({ rackOf }: Topology, { there, watch, portDown, fabric }: Contact, group: Int32Array): void {
   const lowest = new Int32Array(fabric.length).fill(-1);
-  // With a thousand nodes most of a run is spent here: an empty array is not read beyond its end.
+  // Avoid reading past the end of an empty array, because a run with a thousand nodes spends most of its time here.
   const isWatched = watch.length > 0;
   const hasPorts = portDown.length > 0;
   for (let node = 0; node < group.length; node++) {
@@ -91,13 +100,16 @@ function groupOnOneRing({ rackOf }: Topology, { there, watch, portDown, fabric }
   }
 }
 
-/** The part of the network a node is on through its port on a ring; −1 = none. */
+/** Returns the network segment that a node's port on a ring is connected to, or −1 if there is none. */
 export function partOf({ rings, racks, rackOf }: Topology, contact: Contact, node: number, ring: number): number {
   if (contact.portDown[node * rings + ring] === 1) return -1;
   return contact.fabric[ring * racks + rackOf[node]!]!;
 }
 
-/** Nodes that are on the same parts of all rings and the same sides of all partitions, and so hear the same others. */
+/**
+ * Nodes that are on the same segment of every ring and the same side of every partition, and therefore hear the same
+ * nodes.
+ */
 interface Station {
   readonly parts: readonly number[];
   readonly sides: readonly number[];
@@ -134,7 +146,10 @@ function stationsOf(topology: Topology, contact: Contact, group: Int32Array): St
   const { kinds, on, sides: all } = contact.partitions;
   const standing = [...kinds.keys()].filter((p) => on[p] === 1);
   const span = Math.max(contact.fabric.length, group.length) + 2;
-  /** Nodes part ways at each part and side in turn: from a place, by what it is there, to the next place. */
+  /**
+   * A trie that classifies nodes by each segment and side in turn. It maps a prefix and the next value to the longer
+   * prefix.
+   */
   const ways = new Map<number, number>();
   const next = (place: number, value: number): number => {
     const way = place * span + value + 1;
@@ -169,24 +184,24 @@ function stationsOf(topology: Topology, contact: Contact, group: Int32Array): St
   return stations;
 }
 
-/** Do two stations hear one another? */
+/** Returns whether two classes of nodes hear each other. */
 function hears(contact: Contact, a: Station, b: Station, nodes: number): boolean {
   return areJoined(a, b) && !isCut(contact, a.members[0]!, b.members[0]!, nodes);
 }
 
-/** Are they on the same part of some ring? */
+/** Returns whether two classes of nodes share a segment on some ring. */
 function areJoined({ parts }: Station, { parts: others }: Station): boolean {
   for (let ring = 0; ring < parts.length; ring++) if (parts[ring]! >= 0 && parts[ring] === others[ring]) return true;
   return false;
 }
 
-/** Are there two nodes that do not hear one another, of those that are there? `group` is room to reckon in. */
+/** Returns whether any two present nodes cannot communicate. `group` is a scratch buffer. */
 export function someApart(topology: Topology, contact: Contact, group: Int32Array): boolean {
   const stations = stationsOf(topology, contact, group);
   return stations.some((a, i) => stations.slice(0, i).some((b) => !hears(contact, a, b, group.length)));
 }
 
-/** An order that does not depend on how nodes are numbered within a rack. */
+/** Compares classes in an order that does not depend on how nodes are numbered within a rack. */
 function compareParts(a: Station, b: Station): number {
   for (const [ring, part] of a.parts.entries()) if (part !== b.parts[ring]) return b.parts[ring]! - part;
   for (const [p, side] of a.sides.entries()) if (side !== b.sides[p]) return side - b.sides[p]!;

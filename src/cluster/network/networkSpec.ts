@@ -3,84 +3,94 @@ import type { GilbertElliott } from "../detectors/gilbertElliott.js";
 import type { PartitionKind, Sides } from "./partitions.js";
 
 /**
- * Racks (or rooms, or sites) of nodes, each with a switch on each ring, joined by links. Switches relay, nodes do not:
- * a node hears another when the switches of some ring join them.
+ * Racks (or rooms, or sites) of nodes, each with a switch on each ring, connected by links. Switches relay traffic and
+ * nodes do not, so two nodes can communicate if the switches of some ring connect them.
  */
 export interface NetworkSpec {
-  /** Nodes are numbered rack by rack; a rack without nodes is a switch that only joins others. */
+  /** The racks. Nodes are numbered rack by rack, and a rack without nodes is a switch that only connects others. */
   readonly racks: readonly RackSpec[];
-  /** Networks apart from one another in which every node has a port: redundant paths for heartbeats; ≥ 1. */
+  /** Number of independent networks in which every node has a port, as redundant heartbeat paths. At least 1. */
   readonly rings: number;
-  /** Between the switches of two racks, on every ring. */
+  /** Links between the switches of two racks, repeated on every ring. */
   readonly links: readonly LinkSpec[];
-  /** Each rack's switch on each ring; absent = switches never fail. */
+  /** Failure behavior of each rack's switch on each ring. If absent, switches never fail. */
   readonly switch?: WireSpec | undefined;
-  /** Each node's port on each ring; absent = ports never fail. */
+  /** Failure behavior of each node's port on each ring. If absent, ports never fail. */
   readonly nic?: WireSpec | undefined;
-  /** From a change of who reaches whom until the nodes act on it. */
+  /** Time from a change in connectivity until the nodes act on it. */
   readonly detection: Law;
-  /** After two writers met again: the service stands still until their data is reconciled. */
+  /** Downtime after two writers reconnect, while their data is reconciled. */
   readonly resync: Law;
-  /** Whether the user gave `detection` and `resync`. A platform replaces the defaults of both. */
+  /** Whether the user specified `detection` and `resync`. A platform replaces the defaults of both. */
   readonly specified?: { readonly detection: boolean; readonly resync: boolean } | undefined;
-  /** Faults that cut pairs of nodes though the wires work; absent = there are none. */
+  /** Faults that separate nodes although all links work. Absent if there are none. */
   readonly partitions?: readonly PartitionSpec[] | undefined;
-  /** What a heartbeat takes from node to node, which laws of detection contain already; absent = nothing. */
+  /** One-way heartbeat latency, which the detection distributions already include. Absent if it is zero. */
   readonly latency?: Law | undefined;
-  /** Absent = no living node is ever taken for dead. */
+  /** False suspicion of live nodes. Absent if it never happens. */
   readonly suspicion?: SuspicionSpec | undefined;
 }
 
-/** A partition that comes and goes. */
+/** A recurring network partition. */
 export interface PartitionSpec extends WireSpec {
   readonly kind: PartitionKind;
-  /** Who stands on which side; absent = drawn each time, or nobody until something says so. */
+  /** Each node's side. If absent, the sides are drawn each time, or unset until a fault injection sets them. */
   readonly sides?: Sides | undefined;
-  /** True if it lies between two racks, rather than around some nodes: then neither side is the one that is cut off. */
+  /**
+   * True if it lies between two racks rather than around some nodes. Neither side then counts as the one that is cut
+   * off.
+   */
   readonly isBetweenRacks?: boolean | undefined;
 }
 
-/** How living nodes are taken for dead because their heartbeats get lost. */
+/** How live nodes come to be suspected dead because their heartbeats are lost. */
 export interface SuspicionSpec {
-  /** From the moment at which a node begins to be watched until it is suspected; the same after it was heard again. */
+  /**
+   * Time until a node is suspected, from the start of monitoring (`first`) and from the end of a false suspicion
+   * (`again`).
+   */
   readonly first: Law;
   readonly again: Law;
-  /** From being suspected to the next heartbeat that is received. */
+  /** Time from being suspected until the next heartbeat is received. */
   readonly heard: Law;
-  /** How single heartbeats get lost. */
+  /** The loss model of individual heartbeats. */
   readonly link: GilbertElliott;
 }
 
 interface RackSpec {
   readonly name: string;
   readonly nodes: number;
-  /** Repair crews that work in this rack alone; absent = the cluster's. */
+  /** Repair crews dedicated to this rack. If absent, it uses the cluster's crews. */
   readonly crews?: number | undefined;
 }
 
 export interface LinkSpec extends WireSpec {
-  /** The racks it joins, by number. */
+  /** Indexes of the two racks that it connects. */
   readonly between: readonly [number, number];
-  /** Lines side by side, each with a life of its own. */
+  /** Number of parallel paths, which fail independently. */
   readonly paths: number;
 }
 
-/** Something that carries messages and fails. */
+/** Failure and repair times of a network element, such as a link, switch or port. */
 export interface WireSpec {
   readonly life: Law;
   readonly repair: Law;
-  /** On a platform: its faults divided by whether they outlast the platform's timeouts. Absent where that race is simply simulated. */
+  /**
+   * On a platform: its faults, split by whether they outlast the platform's timeouts. Absent if that race is simulated
+   * directly.
+   */
   readonly outcomes?: readonly FaultOutcome[] | undefined;
 }
 
 /**
- * Faults of a wire that have the same outcome on a platform. Drawing the outcome first keeps the Markov solver right: it would get a
- * race between two nearly fixed times wrong, because it replaces both by exponential or phase-type distributions.
+ * The faults of a network element that have the same outcome on a platform. Drawing the outcome first keeps the Markov
+ * solver accurate. It would get a race between two nearly fixed times wrong, because it replaces both with exponential
+ * or phase-type distributions.
  */
 interface FaultOutcome {
   readonly share: number;
   /** Duration of the fault, given this outcome. */
   readonly repair: Law;
-  /** Index into `PartitionHandling.timelines`. */
+  /** Index into `PlatformPartitionBehavior.timelines`. */
   readonly timelines: number;
 }

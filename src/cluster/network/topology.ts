@@ -1,33 +1,33 @@
 import type { NetworkSpec, WireSpec } from "./networkSpec.js";
 
-/** A link or a switch: what joins the racks. Switch s of ring r in rack k has number r · racks + k. */
+/** A link or a switch. The switch of rack k on ring r has index r · racks + k. */
 interface Wire {
   readonly kind: "link" | "switch";
   readonly spec: WireSpec;
-  /** The two switches a link joins; of a switch itself, twice. */
+  /** The two switches that a link connects. For a switch, both are the switch itself. */
   readonly from: number;
   readonly to: number;
 }
 
-/** A network unfolded into numbers: who is attached to what. */
+/** A network in indexed form: which node and link is attached to which switch. */
 export interface Topology {
   readonly nodes: number;
   readonly racks: number;
   readonly rings: number;
   readonly rackOf: Int32Array;
-  /** Links, then switches; only those that can fail are switches here. */
+  /** The links, followed by the switches if they can fail. */
   readonly wires: readonly Wire[];
   readonly from: Int32Array;
   readonly to: Int32Array;
-  /** Of each wire: wires of one class are side by side and interchangeable. */
+  /** Per entry of `wires`: its class. Entries of one class are parallel and interchangeable. */
   readonly wireClass: Int32Array;
-  /** Of each switch the wire that is its life; −1 = it never fails. */
+  /** Per switch: its index in `wires`, or −1 if it never fails. */
   readonly switchWire: Int32Array;
-  /** True when each node's port on each ring is a part that fails; port r of node n has number n · rings + r. */
+  /** True if node ports can fail. The port of node n on ring r has index n · rings + r. */
   readonly ports: boolean;
 }
 
-/** Numbers the links, switches and ports of a network. */
+/** Assigns indexes to the links, switches and ports of a network. */
 export function unfoldNetwork(network: NetworkSpec): Topology {
   const { racks, rings, links } = network;
   const rackOf = racks.flatMap(({ nodes }, rack) => new Array<number>(nodes).fill(rack));

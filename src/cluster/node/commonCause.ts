@@ -7,13 +7,14 @@ import { strikingOrder } from "./strikingOrder.js";
 
 const { IDLE } = Role;
 
-/** Shocks, each of which takes all working nodes at once or some of them, again and again. */
+/** Recurring common-cause shocks, each of which takes down all working nodes at once or some of them. */
 export const commonCause: ClusterPart = {
   name: "commonCause",
   faults: shockFaults,
   build({ shocks, originOf, plant }) {
     if (shocks.length === 0) return undefined;
-    // An experiment has a choice "struck" too. Streams go by these names, so each keeps its own where it is alone.
+    // Fault injection also has a choice named "struck". These names seed random streams, so the name changes only if
+    // both are present.
     const choice = plant.experiment ? "shocked" : "struck";
     return {
       groups: [
@@ -26,7 +27,7 @@ export const commonCause: ClusterPart = {
         },
       ],
       activities: { shock: { of: "shock", clock: true } },
-      /** Does a shock take this node? */
+      /** Whether a shock hits this node. */
       choices: { [choice]: { of: "node" } },
       bind(bench) {
         const clock = bench.activity("shock");
@@ -58,7 +59,10 @@ function strike(bench: ClusterBench, struck: Lot, { fault, first, end, perNode }
   else for (const node of struck(working, perNode)) signals.nodeFails(node, fault);
 }
 
-/** An idle node that ages more slowly than one at work is taken as much more seldom, and none where clocks stand still. */
+/**
+ * Draws the nodes hit by a shared failure. An idle node is hit less often, in proportion to its slower aging, and no
+ * node is hit while clocks are paused.
+ */
 function ageing({ cluster, nodes }: ClusterBench, struck: Lot, working: readonly NodeId[]): readonly NodeId[] {
   if (nodes.suspended[0] === 1) return [];
   const isIdle = (node: NodeId) => nodes.role[node] === IDLE;

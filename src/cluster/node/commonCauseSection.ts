@@ -8,12 +8,13 @@ import type { Law } from "../../kernel/distributions/law.js";
 import { section } from "../section.js";
 import type { RepairSpec } from "./repairSpec.js";
 
-/** A shock that takes every working node at once, or some of them. */
+/** A shock that takes down all working nodes at once, or some of them. */
 export interface CommonCauseSpec extends RepairSpec {
-  /** Time from one shock to the next. */
+  /** The time between shocks. */
   readonly every: Law;
   /**
-   * The probability with which it takes each working node, by itself; absent = 1. Known as the binomial failure rate model.
+   * The independent probability that a shock hits each working node. Defaults to 1. This is the binomial failure rate
+   * model.
    */
   readonly perNode?: number | undefined;
   readonly detection: Law;
@@ -48,14 +49,16 @@ type Whole = {
   readonly sites?: readonly { readonly fails?: unknown }[] | undefined;
 };
 
-/** Unavailability below which a cluster without a common cause is not to be believed. */
+/** The unavailability below which a result without any common cause is not credible. */
 export const FIVE_NINES = 1e-5;
-/** The code of that warning. */
+/** The code of the warning about more than five nines without a common cause. */
 export const NO_COMMON_CAUSE = "no-common-cause";
-/** Disruptions that people bring about, on all nodes. A blip of the name service stands for neither them nor the power. */
+/**
+ * Disruptions that people cause on all nodes. A brief DNS outage counts neither as one of these nor as a power failure.
+ */
 const BY_PEOPLE: readonly string[] = ["release", "configuration", "certificate"];
 
-/** `commonCause:` of a scenario. */
+/** The `commonCause:` section of a scenario. */
 export const commonCause = section({
   schema,
   spec({ commonCause: shock }: Document, ground): CommonCauseSpec | undefined {
@@ -94,7 +97,7 @@ export const commonCause = section({
       : ["common cause (one event that takes every node)"],
 });
 
-/** β of the modes that say none of their own. */
+/** Returns the beta factor for failure modes that do not specify their own. */
 export function betaOf({ commonCause: written }: Document, defaults: Defaults): number {
   if (!written) return 0;
   if (written.beta !== undefined) return written.beta;
@@ -103,7 +106,10 @@ export function betaOf({ commonCause: written }: Document, defaults: Defaults): 
 
 const sharesFailures = ({ classes }: Whole) => classes.some(({ modes }) => modes.some(({ beta = 0 }) => beta > 0));
 
-/** A shock and a beta factor stand for any cause. Else there must be what nodes stand in, and what people do to all of them. */
+/**
+ * Describes the kind of common cause that the scenario lacks, if any. A shock or a beta factor covers all kinds.
+ * Otherwise it needs both shared infrastructure and human error.
+ */
 function missingCause(spec: Whole): string | undefined {
   const { commonCause: shock, disruptions = [], sites = [], corruption } = spec;
   if (shock || sharesFailures(spec)) return undefined;

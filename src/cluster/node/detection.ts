@@ -9,12 +9,12 @@ interface Detection extends ClusterBench {
   readonly incident: Choice;
 }
 
-/** How the cluster finds out that a node is lost, after the detection time of the fault. */
+/** Detects a failed node after the detection time of its fault. */
 export const detection: ClusterPart = {
   name: "detection",
   build: ({ originOf }) => ({
     activities: { detect: { of: "node", reaction: true } },
-    /** Of which class is the incident of a failed node? */
+    /** The class of a failed node's incident. */
     choices: { incident: { of: "node" } },
     bind(bench) {
       const own: Detection = { detect: bench.activity("detect"), incident: bench.choice("incident"), ...bench };
@@ -48,13 +48,19 @@ function detectionBegins(own: Detection, node: NodeId): void {
   own.detect.start(node, cluster.faults[nodes.fault[node]!]!.detection);
 }
 
-/** The class of an incident, kept as the node's fault until it is declared. Only a slot's takeover depends on it. */
+/**
+ * Draws the class of an incident, which is stored as the node's fault until it is declared down. Only a slot's takeover
+ * depends on it.
+ */
 function incidentOf({ cluster, incident }: Detection, node: NodeId, fault: FaultId): FaultId {
   const { first, shares } = cluster.incidents[fault]!;
   return first + incident(node, shares);
 }
 
-/** The cluster declares a failed node. Where a restart is tried first, that is its fault until one has helped or none has. */
+/**
+ * Declares a failed node down. If restarts are tried first, the current restart is the node's fault until one succeeds
+ * or all have failed.
+ */
 function nodeDeclared(own: Detection, node: NodeId): void {
   const { cluster, nodes, mark } = own;
   const slot = nodes.slotOf[node]!;
@@ -66,8 +72,8 @@ function nodeDeclared(own: Detection, node: NodeId): void {
 }
 
 /**
- * A fault that is repaired in place keeps its slot; a lost server of a backup-and-restore design is rebuilt; otherwise the node
- * is gone, its slot may look for another one, and it goes to repair.
+ * Starts recovery. A node that is repaired in place keeps its slot. In a backup-and-restore design a lost server is
+ * rebuilt. Otherwise the node goes to repair and its slot may move.
  */
 function recoveryBegins({ cluster, nodes, signals, gates }: Detection, node: NodeId): void {
   const fault = cluster.faults[nodes.fault[node]!]!;

@@ -15,7 +15,7 @@ interface Failures extends ClusterBench {
   readonly swap: Activity;
 }
 
-/** Nodes and their parts: the clocks by which parts fail, and what it is for a node to fail. */
+/** Nodes and their components: the clocks by which components fail, and what happens when a node fails. */
 export const failures: ClusterPart = {
   name: "failures",
   build: (cluster) => {
@@ -44,9 +44,9 @@ export const failures: ClusterPart = {
       ],
       fails: ways.components,
       activities: {
-        /** A part of a node fails. */
+        /** A component of a node fails. */
         fail: { of: "part", clock: true },
-        /** A failed part is replaced while its node runs, or could be if that were down. */
+        /** A failed component is hot-swapped, or becomes ready to be replaced while its node is down. */
         swap: { of: "part" },
       },
       bind(bench) {
@@ -54,7 +54,7 @@ export const failures: ClusterPart = {
         makeNew(bench.nodes);
         return {
           ends: {
-            // Of idle nodes that do not fail, only the clocks of those that forget their age run on.
+            // While idle nodes cannot fail, only memoryless clocks keep running.
             fail: (part) => (bench.nodes.suspended[0] === 1 ? livesOn(own, part) : partFailed(own, part)),
             swap: (part) => swapped(own, part),
           },
@@ -78,13 +78,16 @@ function beginLives(own: Failures): void {
   for (let part = 0; part < own.cluster.parts.length; part++) renewPart(own, part);
 }
 
-/** Without a memory, what is left of a life is as long as a new one. Nothing came of it. */
+/**
+ * Restarts an expired memoryless lifetime, whose remainder has the same distribution as a new one. Returns false
+ * because nothing changed.
+ */
 function livesOn(own: Failures, part: PartId): boolean {
   renewPart(own, part);
   return false;
 }
 
-/** A part fails: the node runs on while enough parts of its mode work, else the node fails. */
+/** Fails a component. The node keeps running if enough components of that mode still work, and fails otherwise. */
 function partFailed(own: Failures, part: PartId): void {
   const { node, mode, fault } = own.cluster.parts[part]!;
   own.nodes.failed[part] = 1;
@@ -101,7 +104,7 @@ function swapped(own: Failures, part: PartId): void {
   else renewPart(own, part);
 }
 
-/** Parts of a mode fail one after the other, until there are too few for the node to go on. */
+/** Fails the components of a mode one by one, until too few remain for the node to run. */
 function partsFailed(own: Failures, node: NodeId, fault: FaultId): void {
   const { firstPart, parts } = own.cluster;
   for (let part = firstPart[node]!; part < firstPart[node + 1]!; part++) {
@@ -112,14 +115,14 @@ function partsFailed(own: Failures, node: NodeId, fault: FaultId): void {
   }
 }
 
-/** A new part starts its life. */
+/** Starts the lifetime of a new component. */
 function renewPart(own: Failures, part: PartId): void {
   const { node, mode } = own.cluster.parts[part]!;
   own.nodes.failed[part] = 0;
   own.fail.start(part, mode.life, ageingSpeed(own.nodes, node));
 }
 
-/** A working node stops working. What it held is lost, and the cluster has to find out. */
+/** Fails a working node. Its work is lost, and the cluster has yet to detect it. */
 function nodeFailed({ cluster, nodes, signals, gates, mark }: Failures, node: NodeId, fault: FaultId): void {
   mark(Mark.FAULT, node);
   nodes.fault[node] = fault;
@@ -130,7 +133,7 @@ function nodeFailed({ cluster, nodes, signals, gates, mark }: Failures, node: No
   signals.nodeLost(node);
 }
 
-/** Renews the failed parts of the mode that failed and no others. */
+/** Renews only the failed components of the mode that failed. */
 function renewParts(own: Failures, node: NodeId, fault: FaultId): void {
   const { firstPart, parts } = own.cluster;
   for (let part = firstPart[node]!; part < firstPart[node + 1]!; part++) {
@@ -140,7 +143,7 @@ function renewParts(own: Failures, node: NodeId, fault: FaultId): void {
   }
 }
 
-/** Every part of the node is new, or of one of its modes. */
+/** Renews all components of a node, or all those of one mode. */
 function renewAll(own: Failures, node: NodeId, only?: FaultId): void {
   const { firstPart, parts } = own.cluster;
   for (let part = firstPart[node]!; part < firstPart[node + 1]!; part++) {
@@ -151,7 +154,7 @@ function renewAll(own: Failures, node: NodeId, only?: FaultId): void {
   }
 }
 
-/** The only part of a mode is never swapped: its node fails with it. */
+/** Cancels a pending swap. The sole component of a mode is never swapped, because its node fails with it. */
 function cancelSwap({ cluster, swap }: Failures, part: PartId): void {
   if (cluster.parts[part]!.mode.parts.count > 1) swap.cancel(part);
 }
@@ -164,14 +167,17 @@ function workingParts({ cluster, nodes }: Failures, node: NodeId, fault: FaultId
   return working;
 }
 
-/** Nodes as things that can fail: those of each class, once for each fault that takes one down. */
+/** The nodes as groups of components that can fail: one group for each node class and fault that takes a node down. */
 interface WaysToFail {
   readonly components: readonly Component[];
-  /** Counts the nodes down in each way; `fault` has the fault of each node, −1 = none. */
+  /** Counts the failed nodes in each group. `fault` holds each node's fault, or −1 for none. */
   count(fault: Int32Array, counts: Float64Array, from: number): void;
 }
 
-/** The faults of a class are its own modes, then what parts of the model bring about on any node. */
+/**
+ * Builds the failure groups. A class's faults are its own modes, followed by those that mechanisms can cause on any
+ * node.
+ */
 function waysToFail({ plant, faults }: Cluster): WaysToFail {
   const { classes } = plant;
   const isMode = (fault: FaultId) => faults[fault]!.mode === fault;

@@ -6,45 +6,53 @@ import type { Plant } from "../plant.js";
 import type { ByPlatform, FailureModeSpec, IncidentClass, TakeoverSpec } from "../spec.js";
 import type { RestartSpec } from "./repairSpec.js";
 
-/** A way in which a node fails, as the part that brings it about declares it. */
+/** A way for a node to fail, as declared by the mechanism that causes it. */
 export interface FaultPlan {
-  /** Also the origin to which downtime is charged. */
+  /** The name of the fault, which is also the origin that downtime is attributed to. */
   readonly name: string;
   readonly disruption: DisruptionClass;
-  /** What it is to a platform, which then meets it in its own way; absent = nothing that it could tell. */
+  /**
+   * How the fault appears to a platform, which then applies its own response. If absent, the platform does not
+   * recognize it.
+   */
   readonly looksLike?: keyof ByPlatform | undefined;
   readonly detection: Law;
   readonly repair: Law;
-  /** True: the repair waits for a crew; and whether that works though others have gone home. */
+  /** If `needsCrew`, the repair waits for a crew. If `aroundTheClock`, that crew also works outside working hours. */
   readonly needsCrew: boolean;
   readonly aroundTheClock?: boolean | undefined;
-  /** Crews that repair this and nothing else; absent = whoever repairs the node. */
+  /** Crews dedicated to this fault. Defaults to the crews that repair the node. */
   readonly crews?: number | undefined;
-  /** True: the node keeps its slot while it is repaired. */
+  /** If true, the node keeps its slot during the repair. */
   readonly inPlace?: boolean;
-  /** True: it may be lifted before anyone has noticed, as what an experiment does. */
+  /** If true, the fault may be cleared before it is detected, as an injected fault can be. */
   readonly lifts?: boolean;
-  /** True: it is over by itself, whether or not anybody has seen it. */
+  /** If true, the fault ends by itself, whether or not it is detected. */
   readonly passes?: boolean;
-  /** Classes of its incidents, where detection and takeover depend on one another. */
+  /** Incident classes, for when detection and takeover depend on each other. */
   readonly incidents?: readonly IncidentClass[] | undefined;
-  /** What is tried in place before all this. */
+  /** Restarts in place that are tried first. */
   readonly restarts?: readonly RestartSpec[] | undefined;
-  /** Of planned work: how long what the node does stands still while another one takes it; absent = as in other faults. */
+  /**
+   * For maintenance: how long the node's work pauses while another node takes it. Defaults to the usual takeover time.
+   */
   readonly moves?: Law | undefined;
-  /** A new node in the place of its repair. */
+  /** If set, a new node is launched instead of repairing this one. */
   readonly launch?: Plant["autoscaling"];
 }
 
-/** A fault, a class of its incidents, or what is left of it while a restart is tried, as detection, takeover and repair see it. */
+/**
+ * A compiled fault, as detection, takeover and repair see it. It may also stand for one incident class of a fault, or
+ * for a restart attempt.
+ */
 export interface Fault {
   readonly name: string;
-  /** The fault of the mode itself: a class of incidents is forgotten once it is declared. */
+  /** The underlying fault. An incident class reverts to it once the node is declared down. */
   readonly mode: FaultId;
   readonly detection: Law;
-  /** From its declaration on what the node had stays with it for so long; undefined = it may leave at once. */
+  /** How long the node's work stays on it after it is declared down. If undefined, the work may move at once. */
   readonly held?: Law | undefined;
-  /** From there to the slot served elsewhere. */
+  /** The time from the release of the slot until it is served elsewhere. */
   readonly takeover: Law;
   readonly repair: Law;
   readonly needsCrew: boolean;
@@ -53,28 +61,32 @@ export interface Fault {
   readonly inPlace: boolean;
   readonly lifts: boolean;
   readonly passes: boolean;
-  /** What it is once declared, where a restart is tried first; −1 = none is. */
+  /** The fault that this one becomes on detection if a restart is tried first, or −1 if none is. */
   readonly firstRestart: FaultId;
   readonly isRestart: boolean;
-  /** True: a new node comes in its place, every part of it new. */
+  /** If true, the node is replaced by a new one, with all components new. */
   readonly replaces: boolean;
-  /** Of a restart or a launch: the probability that it works, and what the fault is when it does not; else 1 and −1. */
+  /**
+   * For a restart or a launch: the probability of success (`helps`) and the fault that follows on failure
+   * (`otherwise`). For other faults, 1 and −1.
+   */
   readonly helps: number;
   readonly otherwise: FaultId;
 }
 
-/** Does its repair stand still while crews are at home? */
+/** Returns whether the repair of a fault pauses outside the crews' working hours. */
 export const keepsHours = ({ needsCrew, aroundTheClock }: Fault): boolean => needsCrew && !aroundTheClock;
 
-/** Where the classes of a fault's incidents are among the faults, and how probable each is. */
+/** Where a fault's incident classes start in the list of faults, and the probability of each. */
 export interface Incidents {
   readonly first: FaultId;
   readonly shares: readonly number[];
 }
 
 /**
- * Where lost servers are rebuilt, a fault that needs nobody (a reboot) is still repaired in place. What starts again in place has its
- * log to replay; the restart of a standby is taken to last as long.
+ * Returns the fault definition for a failure mode. In designs that rebuild lost servers, a fault that needs no crew (a
+ * reboot) is still repaired in place. A restart in place includes log replay, and a standby's restart is assumed to
+ * take as long.
  */
 export function faultOfMode(mode: FailureModeSpec, { rebuild, replay, autoscaling }: Plant): FaultPlan {
   const { name, disruption = "node", detection, repair, needsCrew, aroundTheClock, crews } = mode;
@@ -96,7 +108,7 @@ export function faultOfMode(mode: FailureModeSpec, { rebuild, replay, autoscalin
   };
 }
 
-/** A fault as the platform meets it, whatever brings it about. */
+/** Applies the platform's detection and takeover behavior to a fault, whatever its cause. */
 export function asMet({ looksLike, ...plan }: FaultPlan, { byPlatform }: Plant): FaultPlan {
   const met = looksLike && byPlatform?.[looksLike];
   return met ? { ...plan, ...met, moves: plan.moves ?? met.moves } : plan;
@@ -105,8 +117,9 @@ export function asMet({ looksLike, ...plan }: FaultPlan, { byPlatform }: Plant):
 const REPAIRED = { firstRestart: -1, isRestart: false, replaces: false, helps: 1, otherwise: -1 };
 
 /**
- * All faults there are, and of each the classes of its incidents where it has several: those stand behind the faults, and behind
- * them their restarts. One class alone is the fault itself. `mayHold`: see `Cluster`.
+ * Returns all faults and, for each fault with several incident classes, their range. The list holds the defined faults,
+ * then their incident classes, then their restarts. A single incident class is merged into its fault. For
+ * `mayDelayEviction`, see `CompiledCluster`.
  */
 export function numberFaults(
   plans: readonly FaultPlan[],
@@ -128,7 +141,10 @@ export function numberFaults(
   return [withLaunches(withRestarts(faults, plans), plans), classes];
 }
 
-/** Each restart is a fault that is repaired in place, needs nobody, and may turn into the next one, or back into what it was. */
+/**
+ * Appends a fault for each restart. It is repaired in place without a crew, and on failure becomes the next restart or
+ * the original fault.
+ */
 function withRestarts(faults: readonly Fault[], plans: readonly FaultPlan[]): Fault[] {
   const all = [...faults];
   for (const [id, fault] of faults.entries()) {
@@ -145,7 +161,10 @@ function withRestarts(faults: readonly Fault[], plans: readonly FaultPlan[]): Fa
   return all;
 }
 
-/** A refused launch is a fault that the next one mends, or not. */
+/**
+ * Replaces repairs with launches where they apply. A refused launch becomes a fault of its own, which the next launch
+ * may fix.
+ */
 function withLaunches(faults: readonly Fault[], plans: readonly FaultPlan[]): Fault[] {
   const all = [...faults];
   for (const [id, fault] of faults.entries()) {
@@ -159,7 +178,10 @@ function withLaunches(faults: readonly Fault[], plans: readonly FaultPlan[]): Fa
   return all;
 }
 
-/** Where nothing is held, waiting is a part of the takeover. What no platform ends by itself stays until a person lets it go. */
+/**
+ * Returns the timing of an incident class. If evictions cannot be delayed, the wait is added to the takeover. If the
+ * platform never recovers by itself, the work stays until an operator releases it.
+ */
 function classLaws({ detection, held, recovery }: IncidentClass, { law, manual }: TakeoverSpec, mayHold: boolean) {
   if (!mayHold) return { detection, takeover: held ? inTurn([held, recovery]) : recovery };
   return recovery === manual ? { detection, held: manual, takeover: law } : { detection, held, takeover: recovery };

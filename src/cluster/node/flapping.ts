@@ -2,14 +2,14 @@ import type { ClusterPart } from "../clusterPart.js";
 import type { FaultId, NodeId } from "../ids.js";
 import { ageingSpeed } from "./nodes.js";
 
-/** Modes that repeat: what was repaired fails again soon, time after time, until it does not. */
+/** Recurring failures: a repaired component may fail again soon, repeatedly. */
 export const flapping: ClusterPart = {
   name: "flapping",
   build({ parts, firstPart }) {
     if (!parts.some(({ mode }) => mode.repeats)) return undefined;
     return {
       remembers: true,
-      /** Does a mode fail again soon? */
+      /** Whether the mode fails again soon. */
       choices: { repeats: { of: "node" } },
       bind({ nodes, choice }) {
         const repeats = choice("repeats");

@@ -2,25 +2,25 @@ import type { FaultId, NodeId } from "../ids.js";
 import type { FailureModeSpec, NodeClassSpec } from "../spec.js";
 import { alone } from "./shocks.js";
 
-/** One part of a node: the smallest thing that fails. */
+/** A component of a node, the smallest unit that can fail. */
 export interface NodePart {
   readonly node: NodeId;
-  /** How it fails by itself. */
+  /** How it fails independently of other nodes. */
   readonly mode: FailureModeSpec;
-  /** The fault its mode brings about. */
+  /** The fault that its failure mode causes. */
   readonly fault: FaultId;
 }
 
-/** Every node and every part of it, numbered class by class. */
+/** All nodes and their components, indexed class by class. */
 export interface NodeParts {
-  /** Of each node its class, by number. */
+  /** The class index of each node. */
   readonly kindOf: readonly number[];
   readonly parts: readonly NodePart[];
-  /** Parts of node n are firstPart[n] … firstPart[n + 1] − 1. */
+  /** The components of node n are `firstComponent[n]` … `firstComponent[n + 1]` − 1. */
   readonly firstPart: Int32Array;
 }
 
-/** Numbers nodes and parts; the modes of all classes are the first faults, in their order. */
+/** Assigns indices to nodes and components. The failure modes of all classes become the first faults, in order. */
 export function numberParts(classes: readonly NodeClassSpec[]): NodeParts {
   const kindOf: number[] = [];
   const parts: NodePart[] = [];
@@ -43,8 +43,8 @@ export function numberParts(classes: readonly NodeClassSpec[]): NodeParts {
 let last = { of: "", positions: [] as readonly string[] };
 
 /**
- * Where each part stands, in words: the names of their random streams. Those of the plant before are kept: variants of one question
- * have the same parts, and to name thousands takes longer than to number them.
+ * Returns each component's position as a string, which names its random stream. The last result is cached, because
+ * variants of one query have the same components and naming thousands takes longer than indexing them.
  */
 export function partPositions(classes: readonly NodeClassSpec[]): readonly string[] {
   const of = classes.map(({ count, modes }) => `${count}x${modes.map(({ parts }) => parts.count)}`).join(";");

@@ -4,24 +4,24 @@ import type { NodeId, SlotId } from "../ids.js";
 import { Role } from "../vocabulary.js";
 import { noteTurned, type Turned } from "./turned.js";
 
-/** What every node is doing and what it holds: the state that all parts of a cluster share. */
+/** The role and slot of every node: the state that all cluster mechanisms share. */
 export interface Nodes {
-  /** Of each node: what it does (`Role`), the slot it holds or −1, the fault it has or −1. */
+  /** Per node: its `NodeRole`, the slot it holds or −1, and its current fault or −1. */
   readonly role: Int32Array;
   readonly slotOf: Int32Array;
   readonly fault: Int32Array;
-  /** How many nodes have each role, and how many slots nodes of each role hold. */
+  /** Per role: the number of nodes, and the number of slots that they hold. */
   readonly count: Int32Array;
   readonly slotsIn: Int32Array;
-  /** Of each part: 1 = failed. */
+  /** Per component: 1 if it has failed. */
   readonly failed: Int32Array;
-  /** One cell: 1 = the clocks of all nodes stand still. */
+  /** A single cell: 1 if the failure clocks of all nodes are paused. */
   readonly suspended: Int32Array;
-  /** Who has another role than before; kept only where groups judge. */
+  /** The nodes whose role has changed. Tracked only if membership is modeled. */
   readonly turned: Turned;
 }
 
-/** The same with the clocks of the nodes' parts, for those who change what a node does. */
+/** Node states together with the components' failure clocks, for code that changes a node's role. */
 export interface LiveNodes extends Nodes {
   readonly cluster: Cluster;
   readonly fail: Activity;
@@ -29,7 +29,7 @@ export interface LiveNodes extends Nodes {
 
 type View = (group: string, field: string) => Int32Array;
 
-/** Views of a world's nodes. */
+/** Creates views of a world's node states. */
 export const nodesOf = (view: View): Nodes => ({
   role: view("node", "role"),
   slotOf: view("node", "slot"),
@@ -41,7 +41,7 @@ export const nodesOf = (view: View): Nodes => ({
   turned: view("turned", "next"),
 });
 
-/** In a new world the first nodes serve a slot each and the others stand by. */
+/** Initializes a new world: the first nodes serve one slot each and the rest are standbys. */
 export function makeNew({ cluster, role, slotOf, fault, count, slotsIn, turned }: LiveNodes): void {
   const { nodes, plant } = cluster;
   fault.fill(-1);
@@ -56,7 +56,7 @@ export function makeNew({ cluster, role, slotOf, fault, count, slotsIn, turned }
   count[Role.IDLE] = nodes - count[Role.ACTIVE]!;
 }
 
-/** Gives a node a new role and its clocks the speed that goes with it. */
+/** Sets a node's role, and the aging rate of its failure clocks to match. */
 export function become(nodes: LiveNodes, node: NodeId, role: number): void {
   const { cluster, count, slotsIn } = nodes;
   const old = nodes.role[node]!;
@@ -72,40 +72,44 @@ export function become(nodes: LiveNodes, node: NodeId, role: number): void {
   if (speed !== cluster.speedIn[old]! && !standStill(nodes)) ageAt(nodes, node, speed);
 }
 
-/** A node that holds nothing gets a slot. */
+/** Assigns a slot to a node that holds none. */
 export function hold(nodes: Nodes, node: NodeId, slot: SlotId): void {
   nodes.slotOf[node] = slot;
   nodes.slotsIn[nodes.role[node]!]!++;
 }
 
-/** The slot leaves a node, if it holds one. */
+/** Removes a node's slot, if it holds one. */
 export function release(nodes: Nodes, node: NodeId): void {
   if (nodes.slotOf[node]! < 0) return;
   nodes.slotOf[node] = -1;
   nodes.slotsIn[nodes.role[node]!]!--;
 }
 
-/** How fast the failure clocks of a node age: 1 at work, the standby factor when idle, 0 when it is broken or suspended. */
+/**
+ * Returns how fast a node's failure clocks age: 1 when working, the standby factor when idle, 0 when failed or paused.
+ */
 export function ageingSpeed(nodes: LiveNodes, node: NodeId): number {
   return standStill(nodes) ? 0 : nodes.cluster.speedIn[nodes.role[node]!]!;
 }
 
 const standStill = ({ suspended, cluster }: LiveNodes): boolean => suspended[0] === 1 && !cluster.forgetsIdleTime;
 
-/** Lets all clocks stand still, or go on. */
+/** Pauses or resumes the failure clocks of all nodes. */
 export function suspendAll(nodes: LiveNodes, suspended: 0 | 1): void {
   nodes.suspended[0] = suspended;
   if (nodes.cluster.forgetsIdleTime) return;
   for (let node = 0; node < nodes.cluster.nodes; node++) ageAt(nodes, node, ageingSpeed(nodes, node));
 }
 
-/** The failure clocks of a node age at this speed from now on. A part that has failed has none. */
+/** Sets the rate at which a node's failure clocks age. Failed components have no clock. */
 export function ageAt({ cluster, fail, failed }: LiveNodes, node: NodeId, speed: number): void {
   const end = cluster.firstPart[node + 1]!;
   for (let part = cluster.firstPart[node]!; part < end; part++) if (failed[part] === 0) fail.scale(part, speed);
 }
 
-/** How worn a node is: its failed parts, those of later modes a little more. */
+/**
+ * Returns how worn a node is: the number of its failed components, with those of later modes weighted slightly more.
+ */
 export function wearOf({ firstPart, parts }: Cluster, { failed }: Nodes, node: NodeId): number {
   let wear = 0;
   for (let part = firstPart[node]!; part < firstPart[node + 1]!; part++) {

@@ -1,15 +1,15 @@
 import type { Law } from "../../kernel/distributions/law.js";
 
-/** What a repair takes, and from whom. */
+/** How long a repair takes, and who does it. */
 export interface RepairSpec {
   readonly repair: Law;
-  /** True: whoever repairs works at night and at weekends too, though other crews go home. */
+  /** If true, this repair continues at night and on weekends, even if other crews keep working hours. */
   readonly aroundTheClock?: boolean | undefined;
 }
 
-/** One restart of what failed, where it stands. */
+/** One attempt to restart a failed node in place. */
 export interface RestartSpec {
   readonly takes: Law;
-  /** Probability that it works again after it, in [0, 1]. */
+  /** The probability that the restart succeeds, in [0, 1]. */
   readonly helps: number;
 }

@@ -5,23 +5,26 @@ import type { Plant } from "../plant.js";
 import type { FailureModeSpec } from "../spec.js";
 import type { FaultPlan } from "./fault.js";
 
-/** Something that takes several nodes at the same moment, again and again. */
+/** A recurring event that takes down several nodes at the same moment. */
 export interface Shock {
-  /** What it is, in words. */
+  /** A human-readable name. */
   readonly name: string;
   readonly every: Law;
-  /** What it is to a node that it takes. */
+  /** The fault that it causes on each node it hits. */
   readonly fault: FaultId;
-  /** The nodes that it may take, from `first` to before `end`. */
+  /** The nodes that it can hit, from `first` up to but excluding `end`. */
   readonly first: NodeId;
   readonly end: NodeId;
-  /** The probability with which it takes each of them; "as it ages": a share of the failures of one of their modes. */
+  /**
+   * The probability that it hits each node. "as it ages" means that the shock is a share of the failures of one of
+   * their modes.
+   */
   readonly perNode: number | "as it ages";
-  /** Name of its random stream. */
+  /** The name of its random stream. */
   readonly position: string;
 }
 
-/** Faults of their own that shocks bring about: those of `commonCause:`, and of disruptions that take single nodes. */
+/** Returns the additional faults that shocks cause: those of `commonCause:` and of per-node disruptions. */
 export function shockFaults(plant: Plant): FaultPlan[] {
   return burstsOf(plant).map(({ every: _, perNode: __, isDark, ...fault }) => ({
     ...fault,
@@ -29,7 +32,10 @@ export function shockFaults(plant: Plant): FaultPlan[] {
   }));
 }
 
-/** All shocks of a plant, in a fixed order; `own` is the first of the faults above. */
+/**
+ * Returns all shocks of a cluster, in a fixed order. `firstFault` is the index of the first fault from
+ * `defineCommonCauseFaults`.
+ */
 export function shocksOf(plant: Plant, own: FaultId): Shock[] {
   const nodes = plant.classes.reduce((sum, { count }) => sum + count, 0);
   const bursts = burstsOf(plant).map(
@@ -60,7 +66,7 @@ function burstsOf({ commonCause, disruptions = [] }: Plant) {
   return [...(shock ? [shock] : []), ...taking];
 }
 
-/** Of each mode with a beta factor the failures that all nodes of its class share. */
+/** Returns a shock for each mode with a beta factor: the failures that all nodes of its class share. */
 function sharedFailures({ classes }: Plant): Shock[] {
   const found: Shock[] = [];
   let fault = 0;
@@ -88,8 +94,9 @@ function sharedFailures({ classes }: Plant): Shock[] {
 }
 
 /**
- * The mode as it strikes one node alone. By the beta-factor model a share β of its failures befalls all alike nodes at the same moment
- * and the rest each by itself, λ = (1 − β)λ + βλ, so that a node fails as often as it did. Only a life without memory can be divided so.
+ * Returns a failure mode with only its independent failures. In the beta-factor model a fraction β of the failures hits
+ * all identical nodes at once and the rest hit each node independently, λ = (1 − β)λ + βλ, so a node's total failure
+ * rate is unchanged. Only an exponential lifetime can be split this way.
  */
 export function alone(mode: FailureModeSpec): FailureModeSpec {
   const { life, beta = 0 } = mode;

@@ -8,15 +8,15 @@ import { section } from "../section.js";
 
 const KINDS = ["freeze", "partition", "linkDown", "diskSlow"] as const;
 
-/** Short faults of each node, which pass by themselves. */
+/** Short transient faults of each node, which end by themselves. */
 export interface StallsSpec {
-  /** Mean seconds between two of one node. */
+  /** The mean time between stalls of one node, in seconds. */
   readonly every: number;
   readonly lasts: Law;
   readonly kind: (typeof KINDS)[number];
-  /** From the end of a stall until a node that was replaced can serve again. */
+  /** The time from the end of a stall until a node that was replaced can serve again. */
   readonly rejoin: Law;
-  /** Until a silent node is declared; undefined where a platform says. */
+  /** The time until a silent node is declared down. Undefined if a platform determines it. */
   readonly detection: Law | undefined;
 }
 
@@ -29,7 +29,7 @@ const schema = block({
 
 type Document = { readonly stalls?: z.output<typeof schema> | undefined; readonly platform?: unknown };
 
-/** `stalls:` of a scenario. */
+/** The `stalls:` section of a scenario. */
 export const stalls = section({
   schema,
   spec: ({ stalls: written, platform }: Document, { defaults, detection }): StallsSpec | undefined =>

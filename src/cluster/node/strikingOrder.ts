@@ -6,9 +6,9 @@ import { wearOf } from "./nodes.js";
 const { IDLE, LOST } = Role;
 
 /**
- * The working nodes, serving ones first and idle ones last, then by the loss their slot is charged to and by wear.
- * Where failures are declared at once, crews and spares are given out in this order: by number alone, nodes that are
- * alike could not be merged.
+ * Returns the working nodes, serving ones first and idle ones last, then ordered by their slot's downtime origin and by
+ * wear. If simultaneous failures are detected at once, crews and spares are assigned in this order. Ordering by index
+ * would prevent lumping equivalent nodes.
  */
 export function strikingOrder({ cluster, nodes, work, gates }: ClusterBench): NodeId[] {
   const { role, slotOf } = nodes;

@@ -1,8 +1,9 @@
 import type { NodeId } from "../ids.js";
 
 /**
- * The nodes that have turned since somebody last looked, each once, as a chain in the world. Of each node: 0 = it is not in it, else
- * 1 + the next one, or `LAST`; the cell behind them is where the chain begins. No cells at all where nobody looks.
+ * The nodes whose role changed since the list was last read, each once, as a linked list in the world. A node's cell is
+ * 0 if it is not in the list, otherwise 1 + the next node, or `LAST`. The final cell is the head. The array is empty if
+ * nothing reads it.
  */
 export type Turned = Int32Array;
 
@@ -15,7 +16,7 @@ export function noteTurned(turned: Turned, node: NodeId): void {
   turned[begin] = 1 + node;
 }
 
-/** Empties the chain into `found`, by number; gives how many there were. */
+/** Empties the list into `into`, sorted by index, and returns the number of nodes. */
 export function takeTurned(turned: Turned, found: Int32Array): number {
   const begin = turned.length - 1;
   let count = 0;

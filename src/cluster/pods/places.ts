@@ -6,22 +6,26 @@ import { Mark, NO_ORIGIN, Role } from "../vocabulary.js";
 
 const { ACTIVE, IDLE } = Role;
 
-/** Room for one slot on a node. Places of node n are n · room … (n + 1) · room − 1. */
+/** A berth: room for one slot (pod) on a node. Node n has berths n · room … (n + 1) · room − 1. */
 export type PlaceId = Id<"place">;
 
+/** The state of the pods mechanism, bound to a world. */
 export interface Pods extends ClusterBench {
-  /** Places on each node. */
+  /** The number of berths on each node. */
   readonly room: number;
-  /** Of each place: the slot it holds, −1 = it is free; what is done with that (a `Role`); 1 = its start was cut short. */
+  /** Per berth: its slot, or −1 if it is free; its state (a `NodeRole`); and 1 if its start was interrupted. */
   readonly slotAt: Int32Array;
   readonly state: Int32Array;
   readonly unfinished: Int32Array;
-  /** Of each place: 1 = no lost server keeps what starts there (see `Work.sure`). */
+  /**
+   * Per berth: 1 if its start is certain to succeed, because no failed server holds on to the slot (see
+   * `WorkSlotStates.sure`).
+   */
   readonly sure: Int32Array;
-  /** Of each node: how many of its places hold a slot; and its zone, by number. */
+  /** Per node: the number of occupied berths, and its zone index. */
   readonly held: Int32Array;
   readonly zoneOf: Int32Array;
-  /** Of each node: 1 = it is being emptied, and gets nothing new. */
+  /** Per node: 1 if it is being drained and accepts no new pods. */
   readonly cordoned: Int32Array;
   readonly starts: Activity;
   readonly byHand: Activity;
@@ -29,7 +33,7 @@ export interface Pods extends ClusterBench {
   readonly goesTo: Choice;
 }
 
-/** Places of a node that hold something, in an order that does not go by their numbers. */
+/** Returns a node's occupied berths, in an order that does not depend on their indices. */
 export function heldBy({ room, slotAt, state, work }: Pods, node: NodeId): PlaceId[] {
   const held: PlaceId[] = [];
   for (let place = node * room; place < (node + 1) * room; place++) if (slotAt[place]! >= 0) held.push(place);
@@ -37,7 +41,10 @@ export function heldBy({ room, slotAt, state, work }: Pods, node: NodeId): Place
   return held.length < 2 ? held : held.sort((a, b) => state[a]! - state[b]! || origin(a) - origin(b));
 }
 
-/** A number that nodes which hold the same have in common; 0 = it holds nothing. Below a billion, however many there are. */
+/**
+ * Returns a hash that is equal for nodes that host equivalent pods, or 0 for an empty node. It is always below one
+ * billion.
+ */
 export function loadOf(own: Pods, node: NodeId): number {
   let load = 0;
   for (const place of heldBy(own, node)) {
@@ -47,14 +54,14 @@ export function loadOf(own: Pods, node: NodeId): number {
   return load;
 }
 
-/** Something else is done with what a place holds. */
+/** Changes the state of the pod in a berth. */
 export function turn({ nodes: { slotsIn }, state }: Pods, place: PlaceId, next: number): void {
   slotsIn[state[place]!]!--;
   slotsIn[next]!++;
   state[place] = next;
 }
 
-/** A slot gets a free place of a node; what is done with it is the caller's to say. */
+/** Puts a slot into a free berth of a node. The caller sets its state. */
 export function put({ nodes, room, slotAt, state, held }: Pods, slot: SlotId, node: NodeId): PlaceId {
   let place = node * room;
   while (slotAt[place]! >= 0) place++;
@@ -65,7 +72,7 @@ export function put({ nodes, room, slotAt, state, held }: Pods, slot: SlotId, no
   return place;
 }
 
-/** The slot leaves its place. */
+/** Frees a berth and returns the slot that it held. */
 export function free({ nodes, room, slotAt, state, unfinished, sure, held }: Pods, place: PlaceId): SlotId {
   const slot = slotAt[place]!;
   nodes.slotsIn[state[place]!]!--;
@@ -81,7 +88,7 @@ export function declared({ slotAt, mark }: Pods, place: PlaceId): void {
   mark(Mark.DECLARED, slotAt[place]!);
 }
 
-/** What a place holds is served from now on. */
+/** Marks the pod in a berth as serving. */
 export function serve(own: Pods, place: PlaceId): void {
   const { work, slotAt, mark } = own;
   const slot = slotAt[place]!;

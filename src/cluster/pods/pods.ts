@@ -12,8 +12,8 @@ import { hasRoom, nodeWithRoom, settle } from "./scheduling.js";
 const { ACTIVE, IDLE, TAKING, MANUAL, LOST, BROKEN, RESTARTING } = Role;
 
 /**
- * Nodes that hold several slots each, in places. What a lost node held starts again where room is left, else it waits until there
- * is some. To every other part such a node is one that stands by: what it holds is known here alone.
+ * Nodes that host several slots (pods) each. A failed node's pods restart wherever there is room, or wait until there
+ * is. To all other mechanisms such a node looks like a standby; only this one knows what it hosts.
  */
 export const pods: ClusterPart = {
   name: "pods",
@@ -38,13 +38,13 @@ export const pods: ClusterPart = {
       ],
       activities: {
         podStarts: { of: "place", reaction: true },
-        /** A person starts what did not start by itself. */
+        /** An operator starts a pod that failed to start automatically. */
         podByHand: { of: "place" },
       },
       choices: {
-        /** Does it start? 0 yes, 1 no. */
+        /** Whether the pod starts: 0 yes, 1 no. */
         podWorks: { of: "place", mayFail: true },
-        /** Of nodes that have as much room as one another, which is taken? */
+        /** Which of several nodes with equal room gets the pod. */
         podGoesTo: { of: "slot" },
       },
       bind(bench) {
@@ -103,7 +103,7 @@ export const pods: ClusterPart = {
   },
 };
 
-/** A node that is repaired in place keeps what it holds. */
+/** Keeps the pods of a node that is repaired in place. */
 function staysInPlace(own: Pods, node: NodeId): void {
   if (own.nodes.role[node] !== RESTARTING) return;
   for (const place of heldBy(own, node)) {
@@ -113,13 +113,16 @@ function staysInPlace(own: Pods, node: NodeId): void {
   }
 }
 
-/** May more come to be on one node than the service can spare, though it can spare what is there when all are spread evenly? */
+/**
+ * Returns whether one node can end up with more pods than the service can lose, although it can lose any node's share
+ * of an even spread.
+ */
 function mayGather({ plant: { slots }, nodes, needed }: Cluster, room: number): boolean {
   const spare = slots - needed[0]!;
   return Math.ceil(slots / nodes) <= spare && spare < Math.min(room, slots);
 }
 
-/** A node is out: what it held starts elsewhere, unless nothing may leave it. */
+/** Restarts the pods of a node that is declared down on other nodes, unless eviction is not allowed. */
 function nodeGone(own: Pods, node: NodeId, law: Law): void {
   const leaves = own.gates.mayLeave(node);
   become(own.nodes, node, BROKEN);
@@ -130,7 +133,7 @@ function nodeGone(own: Pods, node: NodeId, law: Law): void {
   }
 }
 
-/** What a node holds moves before planned work takes it down, as far as enough others serve meanwhile. */
+/** Moves a node's pods before maintenance takes it down, as long as enough others keep serving. */
 function drain(own: Pods, node: NodeId, fault: FaultId): void {
   const { plant, faults, originOf } = own.cluster;
   const { minAvailable = 0 } = plant;
@@ -157,7 +160,7 @@ function start(own: Pods, place: PlaceId, law: Law): void {
   (isByPerson ? own.byHand : own.starts).start(place, law);
 }
 
-/** A node works again: it goes on with what it still holds, and what waits for room is started as far as there is some. */
+/** Handles a recovered node. It resumes the pods it still holds, and pending pods start wherever there is room. */
 function nodeBack(own: Pods, node: NodeId, asBefore: boolean): void {
   const { law } = own.cluster.plant.takeover;
   become(own.nodes, node, IDLE);
@@ -183,7 +186,10 @@ function startsSurely({ cluster, sure }: Pods, place: PlaceId): void {
   if (cluster.followsServers && !cluster.plant.takeover.waitsForPerson) sure[place] = 1;
 }
 
-/** A node is back and has room: it takes what did not start elsewhere; what is being started there is not kept from it any more. */
+/**
+ * Lets a recovered node with room take pods that failed to start elsewhere. Pods that are currently starting become
+ * certain to succeed.
+ */
 function takeBack(own: Pods, node: NodeId): void {
   const { nodes, state, slotAt, held, room, sure } = own;
   if (nodes.slotsIn[MANUAL]! > 0) takeStuck(own, node);
@@ -192,7 +198,7 @@ function takeBack(own: Pods, node: NodeId): void {
     if (slotAt[place]! >= 0 && state[place] === TAKING) sure[place] = 1;
 }
 
-/** As many as it has room for, in an order that goes by what happened, and not by their places. */
+/** Moves as many stuck pods to a node as fit, ordered by the origin of their loss rather than by berth index. */
 function takeStuck(own: Pods, node: NodeId): void {
   const { state, slotAt, held, room, work } = own;
   const stuck = [...slotAt.keys()].filter((place) => slotAt[place]! >= 0 && state[place] === MANUAL);

@@ -5,24 +5,26 @@ import { hasNodeWork, type Planned } from "../maintenance/partReplacements.js";
 import { section } from "../section.js";
 import { type WrittenDomain, zonesIn } from "../site/sitesSection.js";
 
-/** What a scheduler places on nodes that have room for several. */
+/** The pods that a scheduler places on nodes with room for several. */
 export interface PodsSpec {
-  /** All of them; undefined = as many as fit when the reserve is kept free. */
+  /** The total number of pods. Defaults to as many as fit while the reserve is kept free. */
   readonly count?: number | undefined;
-  /** So many fit on a node. */
+  /** The number of pods that fit on a node. */
   readonly perNode: number;
-  /** So many must serve; undefined = the architecture's own rule. */
+  /** The number of pods that must serve. Defaults to the architecture's own rule. */
   readonly need?: number | undefined;
-  /** Nodes' worth of room that is kept free; undefined = none where `count` is said, else one. */
+  /** The capacity kept free, in nodes. Defaults to 0 if `count` is given, otherwise 1. */
   readonly reserve?: number | undefined;
-  /** Planned work moves pods only while so many serve; undefined = it takes all of a node at once. */
+  /**
+   * Maintenance moves pods only while at least this many serve. If undefined, it moves all of a node's pods at once.
+   */
   readonly minAvailable?: number | undefined;
   /**
-   * Over zones: the one that holds the fewest is taken first (`preferred`), or none may hold two more than the emptiest
-   * (`required`), and pods wait; undefined = they go wherever most room is.
+   * How pods spread across zones. `preferred`: the zone with the fewest pods goes first. `required`: pods wait rather
+   * than give a zone two more than the emptiest. If undefined, they go wherever there is most room.
    */
   readonly spread?: "preferred" | "required" | undefined;
-  /** Replicas of one service, or services of their own. */
+  /** Whether the pods are replicas of one service or separate services. */
   readonly are: "replicas" | "services";
 }
 
@@ -52,7 +54,7 @@ type Document = {
   readonly sites?: readonly WrittenDomain[] | undefined;
 };
 
-/** `pods:` of a scenario. */
+/** The `pods:` section of a scenario. */
 export const pods = section({
   schema,
   reads: ["architecture", "sites"],
@@ -77,7 +79,7 @@ export const pods = section({
   },
 });
 
-/** Where nobody says: room for two on a node, which is the least that shows what sharing a node means. */
+/** The default: two pods per node, the smallest number that shows the effect of sharing a node. */
 const USUAL: PodsSpec = { perNode: 2, are: "replicas" };
 
 export interface Placing {
@@ -87,11 +89,11 @@ export interface Placing {
 
 export const podsOf = ({ pods = USUAL }: Pick<Placing, "pods">): PodsSpec => pods;
 
-/** Pods that fit while the reserve is kept free. */
+/** Returns how many pods fit while the reserve is kept free. */
 export function admitted({ nodes, pods }: Placing): number {
   const { perNode, count, reserve = count === undefined ? 1 : 0 } = podsOf({ pods });
   return Math.max(0, nodes - reserve) * perNode;
 }
 
-/** All pods there are. */
+/** Returns the total number of pods. */
 export const placed = (spec: Placing): number => podsOf(spec).count ?? admitted(spec);

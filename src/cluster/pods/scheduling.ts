@@ -6,11 +6,14 @@ import type { Pods } from "./places.js";
 
 const { ACTIVE, IDLE } = Role;
 
-/** Slots of a zone weigh more than those of a node, these more than its worn parts: there are 64 of a kind at most. */
+/**
+ * Scheduling weights. Slots in the zone outweigh slots on the node, which outweigh its worn components (at most 64 of a
+ * kind).
+ */
 const PER_SLOT_OF_ZONE = 1e9;
 const PER_SLOT = 1e6;
 
-/** In a new world the slots are spread over the nodes, all served; and no node has a slot of its own. */
+/** Spreads the slots across the nodes of a new world, all serving. No node has a slot of its own. */
 export function settle(own: Pods): void {
   const { cluster, nodes, slotAt, state, held, room } = own;
   const { role, slotOf, count, slotsIn } = nodes;
@@ -29,10 +32,13 @@ export function settle(own: Pods): void {
   slotsIn[ACTIVE] = cluster.plant.slots;
 }
 
-/** A working node for a slot: of those with most room the least worn, or any of these; −1 = no node has room. */
+/**
+ * Chooses a working node for a slot: the least worn of those with the most room, with ties broken at random. Returns −1
+ * if no node has room.
+ */
 export const nodeWithRoom = (own: Pods, slot: SlotId): NodeId => oneOf(own.goesTo, slot, bestNodes(own)) ?? -1;
 
-/** Is there a place for one more slot that it may take? */
+/** Returns whether one more pod can be scheduled. */
 export const hasRoom = (own: Pods): boolean => bestNodes(own).length > 0;
 
 function bestNodes(own: Pods): NodeId[] {
@@ -54,7 +60,10 @@ function bestNodes(own: Pods): NodeId[] {
   return best;
 }
 
-/** Slots by zone, lost ones with none: where nodes are gone, their zone is still there. Undefined where they go wherever room is. */
+/**
+ * Counts the pods in each zone. A zone whose nodes are gone still counts, with none. Returns undefined if pods are not
+ * spread.
+ */
 function spreadOver({ cluster, held, zoneOf }: Pods): number[] | undefined {
   if (cluster.plant.spread === undefined) return undefined;
   const inZone: number[] = new Array(Math.max(...zoneOf) + 1).fill(0);

@@ -2,58 +2,69 @@ import type { Law } from "../../kernel/distributions/law.js";
 import type { WireSpec } from "../network/networkSpec.js";
 import type { QdeviceSettings, VotequorumSettings } from "./corosync/votequorumRules.js";
 
-/** Who may serve when not all nodes reach one another. */
+/** Which nodes may serve when not all of them can reach each other. */
 export interface QuorumSpec {
   /**
-   * `majority`: more than half of all votes; `votequorum`: as corosync counts; `dynamic`: as a Windows failover cluster does;
-   * `autopilot`: as Consul's servers do; `none`: every group goes on as if it were alone.
+   * `majority`: more than half of all votes. `votequorum`: Corosync's rules. `dynamic`: Windows dynamic quorum.
+   * `autopilot`: Consul's Autopilot. `none`: every group keeps serving as if it were alone.
    */
   readonly policy: "majority" | "votequorum" | "dynamic" | "autopilot" | "none";
   /**
-   * True: a write counts only when a majority has it, as in Raft, so a leader that is cut off is no writer from that
-   * moment on and needs no fencing. False: a node serves until it is stopped.
+   * If true, a write commits only when a majority has it, as in Raft, so a leader stops being a writer the moment it is
+   * cut off and needs no fencing. If false, a node serves until it is stopped.
    */
   readonly commits: boolean;
-  /** What a group without quorum does with the work it has: stops it, keeps it but starts nothing, or does as it likes. */
+  /**
+   * The no-quorum policy: a group without quorum stops its work, keeps it but starts nothing new, or ignores quorum.
+   */
   readonly whenLost: "stop" | "freeze" | "ignore";
-  /** From the loss of quorum being seen to the work being stopped. */
+  /** Time from detecting the loss of quorum until the work is stopped. */
   readonly stop: Law;
-  /** Votes of each node; absent = one each. */
+  /** Votes of each node. Default: one each. */
   readonly votes?: readonly number[] | undefined;
-  /** Of two halves the one with more nodes of this rack, by number, goes on. */
+  /** Index of the tie-breaker rack. In an even split, the half with most of this rack's nodes keeps quorum. */
   readonly tieBreaker?: number | undefined;
-  /** With votequorum, the quorum device's daemon; with dynamic, it votes only when that makes the votes odd. */
+  /**
+   * The witness. With `votequorum` it is the quorum device's daemon. With `dynamic` it votes only if that makes the
+   * total odd.
+   */
   readonly witness?: WitnessSpec | undefined;
   readonly votequorum?: VotequorumSpec | undefined;
   readonly autopilot?: AutopilotSpec | undefined;
 }
 
-/** How members with quorum look after who votes. */
+/** How Consul's Autopilot manages the set of voters. */
 interface AutopilotSpec {
-  /** How long a change must have lasted (server_stabilization_time). */
+  /** How long a change must be stable before votes follow it (server_stabilization_time). */
   readonly stable: Law;
-  /** True: one server of each zone votes, and the others stand by. */
+  /** If true, one server per zone votes and the others are non-voting standbys. */
   readonly redundancyZones: boolean;
 }
 
-/** Does who has quorum depend on what went before, and not on the moment alone? */
+/** Returns whether quorum under this policy depends on earlier events, and not only on the current state. */
 export const goesByHistory = ({ policy }: Pick<QuorumSpec, "policy">): boolean =>
   policy !== "majority" && policy !== "none";
 
-/** Corosync's options beside the votes of the nodes; the device is up, and reached, as the witness is, and has its votes. */
+/**
+ * Corosync's votequorum options, apart from the nodes' votes. The quorum device takes its availability, reachability
+ * and votes from the witness.
+ */
 export interface VotequorumSpec extends Omit<VotequorumSettings, "votes" | "device"> {
-  /** From the last loss of a member until the expected votes are counted anew (last_man_standing_window). */
+  /** Time from the last loss of a member until expected votes are recalculated (last_man_standing_window). */
   readonly window: Law;
   readonly device?: Omit<QdeviceSettings, "votes"> | undefined;
 }
 
-/** A vote outside the nodes: a small machine, a disk, a share in a cloud. */
+/** A vote outside the nodes, such as a small machine, a disk or a cloud share. */
 export interface WitnessSpec extends WireSpec {
   readonly votes: number;
-  /** The rack it stands in, by number: it is reached through that rack's switch. Absent = a place of its own, reached by all. */
+  /**
+   * Index of the witness's rack, through whose switch it is reached. If absent, it is at an independent location that
+   * all nodes reach.
+   */
   readonly rack?: number | undefined;
-  /** The failure domain it stands in, by number: it is down while that, or one around it, is. */
+  /** Index of the witness's failure domain. It is down while that domain or an enclosing one is down. */
   readonly domain?: number | undefined;
-  /** To which group it gives its votes: the largest, or that with nodes of the first rack. */
+  /** Which group gets its votes: the largest, or the one with nodes of the first rack. */
   readonly grants: "largest" | "first";
 }

@@ -8,7 +8,7 @@ import { NONE, type Recovery } from "./recoveryBench.js";
 
 const { ACTIVE, IDLE, TAKING, MANUAL, LOST, BROKEN } = Role;
 
-/** A site serves no more: its slots wait for another one. */
+/** Stops a site from serving. Its slots wait for another site. */
 export function leave(own: Recovery, site: number, origin: OriginId): void {
   const { nodes, work, signals, sites } = own;
   const { first, end } = sites[site]!;
@@ -25,7 +25,7 @@ export function leave(own: Recovery, site: number, origin: OriginId): void {
   }
 }
 
-/** A site serves from now on, as many slots as it has nodes for. */
+/** Makes a site the active one. It serves as many slots as it has nodes for. */
 export function takeCharge(own: Recovery, site: number): void {
   const { nodes, work, gates, nears, charge, stage } = own;
   charge[0] = site;
@@ -38,7 +38,7 @@ export function takeCharge(own: Recovery, site: number): void {
   }
 }
 
-/** A node is out. While its site serves, another of its nodes takes over; else nobody misses it. */
+/** Handles a node that is declared down. If its site is active, another node there takes over. */
 export function nodeGone(own: Recovery, node: NodeId, law: Law): void {
   const { nodes, work, signals, gates, nears, charge } = own;
   const slot = nodes.slotOf[node]!;
@@ -51,7 +51,9 @@ export function nodeGone(own: Recovery, node: NodeId, law: Law): void {
   signals.takeUp(spare, law);
 }
 
-/** A node works again: it serves as before, or takes a slot that waits at the site in charge, or stands by. */
+/**
+ * Handles a recovered node. It serves as before, takes a slot that is waiting at the active site, or becomes a standby.
+ */
 export function nodeBack(own: Recovery, node: NodeId, asBefore: boolean): void {
   const { nodes, work, signals, sites, charge, stage } = own;
   if (asBefore) return serve(own, node);

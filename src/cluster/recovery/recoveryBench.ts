@@ -5,26 +5,29 @@ import type { Near } from "../signals.js";
 import type { DomainSpec } from "../site/sitesSpec.js";
 import type { RecoverySpec } from "./recoverySpec.js";
 
-/** What the sites wait for while no recovery is under way. */
+/** What the sites are waiting for while no recovery is under way. */
 export const Wish = { NOTHING: 0, DETECT: 1, DECLARE: 2, FAIL_BACK: 3, COME_BACK: 4, DECLARE_BY_HAND: 5 } as const;
 
-/** How far a recovery has come: none is under way; step i runs (1 + 2i), or a person finishes it (2 + 2i); the way back. */
+/**
+ * The stage when no site recovery is under way. Otherwise step i is running (1 + 2i), an operator is finishing it (2 +
+ * 2i), or the service is failing back.
+ */
 export const NONE = 0;
 export const running = (step: number) => 1 + 2 * step;
 export const byHand = (step: number) => 2 + 2 * step;
 export const stepOf = (stage: number) => (stage - 1) >> 1;
 
-/** What a recovery is bound to. */
+/** The state of the site recovery mechanism, bound to a world. */
 export interface Recovery extends ClusterBench {
   readonly spec: RecoverySpec;
   readonly sites: readonly DomainSpec[];
-  /** The number of each of the two sites among all failure domains. */
+  /** The failure domain index of each of the two sites. */
   readonly domains: readonly number[];
   readonly nears: readonly Near[];
-  /** The stage in which the service moves back. */
+  /** The stage in which the service fails back. */
   readonly movingBack: number;
   readonly failbackOrigin: OriginId;
-  /** One cell each: the site in charge, what is waited for, the stage of the recovery. */
+  /** Single cells: the active site (`charge`), the pending `SiteRecoveryWaitReason` (`wish`) and the recovery stage. */
   readonly charge: Int32Array;
   readonly wish: Int32Array;
   readonly stage: Int32Array;

@@ -11,7 +11,10 @@ const PHASE = Object.fromEntries(PHASES.map((phase, i) => [phase, i])) as Readon
   Record<(typeof PHASES)[number], number>
 >;
 
-/** Charges downtime to what a recovery is at; within a site that serves, nodes say it themselves. */
+/**
+ * Attributes downtime to the current phase of a site recovery. Within a serving site, the nodes' own attribution
+ * applies.
+ */
 export function attribute(own: Recovery, seconds: number, sums: Float64Array, from: number): true | undefined {
   const phase = phaseOf(own);
   if (phase === undefined) return undefined;

@@ -80,7 +80,7 @@ type Document = {
 
 type Whole = { readonly recovery?: RecoverySpec | undefined };
 
-/** `recovery:` of a scenario: how another site takes over, in the designs between sites. */
+/** The `recovery:` section of a scenario: how a second site takes over in multi-site designs. */
 export const recovery = section({
   schema,
   reads: ["architecture", "sites"],
@@ -94,7 +94,7 @@ export const recovery = section({
       return [{ path: ["standby"], message, example: `architecture: ${names.join(", ")}`, at: "key" }];
     }
     if (written === undefined) return [];
-    // A plan tries designs without a second site beside those with one.
+    // A plan tries designs both with and without a second site.
     if (!design.secondSite && document.needs !== undefined) return [];
     if (!design.secondSite) {
       const message = "means nothing where no site takes over from another";
@@ -182,7 +182,7 @@ function recoveryOf(document: Document, ground: Ground): RecoverySpec {
 
 function stepsOf({ recovery, sites, architecture }: Document, { design, defaults }: Ground): StepSpec[] {
   const { steps, tests } = recovery ?? {};
-  // Servers that run already need not be started; what a design has no step for takes no time.
+  // Servers that are already running need not be started. Anything that a design has no step for takes no time.
   const usual: readonly StepName[] = [...(launches(design) ? (["scaleUp"] as const) : []), "redirect", "verify"];
   const asked: readonly WrittenStep[] = steps ?? usual.map((name) => ({ name }));
   const kept = tests === undefined ? 1 : keptBetweenTests(tests, defaults);
@@ -205,13 +205,16 @@ function stepsOf({ recovery, sites, architecture }: Document, { design, defaults
   });
 }
 
-/** Is the first site a place in which many others have servers too, who all look for new ones when it is lost? */
+/**
+ * Returns whether the first site is a region or zone, whose many other tenants all compete for new servers when it is
+ * lost.
+ */
 const hasNeighbours = (sites: Document["sites"]): boolean =>
   ["region", "zone"].includes(sites?.find((site) => nodesIn(site) > 0)?.kind ?? "site");
 
 /**
- * The share of what worked at the last test that still does at a disaster, which comes at any time between two tests: the mean of
- * 2^(−age/halfLife) over ages from 0 to `every`, (1 − e^(−x))/x with x = ln 2 · every/halfLife.
+ * Returns the fraction of what worked at the last test that still works in a disaster at a random time between tests.
+ * It is the mean of 2^(−age/halfLife) over ages from 0 to `every`: (1 − e^(−x))/x with x = ln 2 · every/halfLife.
  */
 function keptBetweenTests({ every, halfLife }: NonNullable<Written["tests"]>, defaults: Defaults): number {
   const half = halfLife ?? defaults.seconds("recovery.tests.halfLife");

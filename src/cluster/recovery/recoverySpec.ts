@@ -1,11 +1,11 @@
 import type { Law } from "../../kernel/distributions/law.js";
 import type { Phase } from "../vocabulary.js";
 
-/** What is done to have another site serve, in this order unless told otherwise. */
+/** The steps that bring up the service at another site, in their default order. */
 export const STEPS = ["failover", "redirect", "scaleUp", "restore", "replay", "verify"] as const;
 export type StepName = (typeof STEPS)[number];
 
-/** What a second in a step is charged to. */
+/** The downtime phase that each recovery step is attributed to. */
 export const PHASE_OF_STEP: Readonly<Record<StepName, Phase>> = {
   failover: "failover",
   redirect: "failover",
@@ -19,26 +19,32 @@ export const PHASE_OF_STEP: Readonly<Record<StepName, Phase>> = {
 export interface StepSpec {
   readonly name: StepName;
   readonly takes: Law;
-  /** Probability that it works by itself, in [0, 1]; else a person finishes it. */
+  /** The probability that the step succeeds automatically, in [0, 1]. Otherwise an operator finishes it. */
   readonly success: number;
-  /** The same while the first site is down, where many others lost theirs with it and all do the same; absent = as ever. */
+  /**
+   * The probability of success while the first site is down and its many other tenants are recovering too. Defaults to
+   * `success`.
+   */
   readonly rush?: number | undefined;
 }
 
-/** How a service is recovered at another site, and comes back. Of two sites the first one serves while both can. */
+/** How a service is recovered at another site and fails back. The first of the two sites serves whenever both can. */
 export interface RecoverySpec {
-  /** From the loss of the serving site to somebody, or something, knowing of it. */
+  /** The time from the loss of the active site until a person or a monitor detects it. */
   readonly detect: Law;
-  /** From there to the decision that the other site takes over; it is called off when the site comes back before. */
+  /** The time from detection to the decision to fail over. It is canceled if the site returns first. */
   readonly declare: Law;
-  /** True: nobody is asked, as a third place has a vote. */
+  /** If true, no operator is involved, because a third site has a vote. */
   readonly automatic: boolean;
-  /** The failure domain of that vote, and how long a person takes to decide while it is down; absent = it is always there. */
+  /**
+   * The failure domain of the third vote, and how long an operator takes to decide while it is down. If absent, the
+   * vote is always available.
+   */
   readonly thirdSite?: ThirdSite | undefined;
   readonly steps: readonly StepSpec[];
-  /** A person finishes a step that did not work. */
+  /** The time an operator needs to finish a failed step. */
   readonly manual: Law;
-  /** Absent: the service stays where it is until that site is lost. */
+  /** If absent, the service stays at its site until that site is lost. */
   readonly failback?: FailbackSpec | undefined;
   /** Time for a site to resume service without the steps: after a step failed, or, unless `isSymmetric`, after the second site is lost. */
   readonly comeBack: Law;
@@ -52,8 +58,8 @@ interface ThirdSite {
 }
 
 interface FailbackSpec {
-  /** From both sites working to the service being moved back. */
+  /** The time from both sites working until failback starts. */
   readonly after: Law;
-  /** How long it is down for that. */
+  /** The downtime that failback causes. */
   readonly takes: Law;
 }

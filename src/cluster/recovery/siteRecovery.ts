@@ -13,12 +13,13 @@ import type { RecoverySpec } from "./recoverySpec.js";
 const { ACTIVE, LOST, LATENT } = Role;
 
 /**
- * Two sites, one of which serves as a whole. When it cannot, and the other could, that is noticed, declared, and the other site
- * takes over step by step, in either direction; later the service moves back. Within the site in charge, nodes take over from nodes.
+ * Disaster recovery between two sites, of which one serves. When it cannot and the other could, the loss is detected
+ * and declared, and the other site takes over step by step, in either direction. Later the service fails back. Within
+ * the active site, nodes take over from each other.
  */
 export const siteRecovery: ClusterPart = {
   name: "siteRecovery",
-  /** To move back is the last act of a recovery from the loss of a site. */
+  /** Failback is the last stage of recovering from the loss of a site. */
   origins: ({ recovery, sites = [] }) =>
     recovery?.failback
       ? sites.slice(0, 1).map(({ kind }) => ({ name: "failback", disruption: DISRUPTION_OF[kind] }))
@@ -29,13 +30,16 @@ export const siteRecovery: ClusterPart = {
     return {
       groups: [{ name: "recovery", size: 1, fields: { charge: "value", wish: "value", stage: "value" } }],
       activities: {
-        /** The loss of the serving site is noticed, and the other site is told to take over. */
+        /** The loss of the active site is detected; then the failover to the other site is declared. */
         siteMissed: { of: "recovery", reaction: true },
         siteDeclared: { of: "recovery" },
-        /** A step of the recovery is over, by itself or by hand. */
+        /** A recovery step ends, automatically or by an operator. */
         recoveryStep: { of: "recovery" },
         recoveryByHand: { of: "recovery" },
-        /** Both sites work: the service moves back. The other one is lost while it serves: so it does, unplanned. */
+        /**
+         * The service fails back once both sites work. If the second site is lost while it serves, the move back is
+         * unplanned.
+         */
         failbackBegins: { of: "recovery" },
         failbackEnds: { of: "recovery" },
         comesBack: { of: "recovery" },
@@ -99,7 +103,7 @@ export const siteRecovery: ClusterPart = {
   },
 };
 
-/** Are there nodes enough at a site that work, or look as if they did, or are known to be back soon? */
+/** Returns whether a site has enough nodes that work, appear to work, or are known to return soon. */
 function couldServe({ cluster, nodes, work, sites, gates }: Recovery, site: number): boolean {
   const { first, end } = sites[site]!;
   let working = 0;
@@ -110,7 +114,7 @@ function couldServe({ cluster, nodes, work, sites, gates }: Recovery, site: numb
   return suffices(cluster, work, working);
 }
 
-/** What is to be waited for, as things are. */
+/** Returns what to wait for in the current state. */
 function wishOf(own: Recovery): number {
   const serving = own.charge[0]!;
   if (own.stage[0] !== NONE) return isStuck(own) && couldServe(own, serving) ? Wish.COME_BACK : Wish.NOTHING;
@@ -120,17 +124,20 @@ function wishOf(own: Recovery): number {
   return own.wish[0] === Wish.DECLARE || own.wish[0] === Wish.DECLARE_BY_HAND ? decision(own) : Wish.DETECT;
 }
 
-/** Has a step failed, so that whoever is first ends the outage: the person who finishes it, or the site that was lost, which has all its data? */
+/**
+ * Returns whether a step has failed, so that the outage ends with whichever comes first: the operator finishing it, or
+ * the return of the lost site, which has all its data.
+ */
 function isStuck({ cluster, stage }: Recovery): boolean {
   return !cluster.plant.takeover.waitsForPerson && stage[0] === byHand(stepOf(stage[0]!));
 }
 
-/** Who decides: where it takes the vote of a third place that is down, a person. */
+/** Returns who declares the failover. If it needs the vote of a third site that is down, an operator does. */
 function decision({ spec: { thirdSite }, gates }: Recovery): number {
   return thirdSite && gates.isDark(thirdSite.domain) ? Wish.DECLARE_BY_HAND : Wish.DECLARE;
 }
 
-/** After every activity: what was waited for may be needless, and something else due. */
+/** Checks after every activity whether the pending wait is obsolete and another should start. */
 function look(own: Recovery): void {
   wishFor(own, wishOf(own));
 }
@@ -156,7 +163,10 @@ function siteMissed(own: Recovery): void {
   wishFor(own, decision(own));
 }
 
-/** The site in charge serves no more, and the first step begins. It goes on while steps work, whoever is back. */
+/**
+ * Stops the active site and starts the first recovery step. Recovery continues as long as steps succeed, even if the
+ * site returns.
+ */
 function declared(own: Recovery): void {
   own.wish[0] = Wish.NOTHING;
   own.mark(Mark.SITE_DECLARED, 0);

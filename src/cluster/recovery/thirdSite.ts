@@ -1,7 +1,7 @@
 import type { Finding } from "../../input/diagnostics/problem.js";
 import { domainNamed, domainNames, nodesIn, type WrittenDomain } from "../site/sitesSection.js";
 
-/** What of a scenario says who decides that the other site takes over. */
+/** The scenario fields that determine who declares a site failover. */
 interface Document {
   readonly recovery?:
     | {
@@ -14,8 +14,8 @@ interface Document {
 }
 
 /**
- * The failure domain in which the third vote stands, by number: the one that is named, or the only place without nodes.
- * Undefined: it is in no domain, and always there.
+ * Returns the index of the failure domain that holds the third vote: the named one, or the only site without nodes.
+ * Undefined means that it is in no domain and always available.
  */
 export function thirdDomain({ recovery, sites = [] }: Document): number | undefined {
   const asked = recovery?.thirdSite;
@@ -23,7 +23,10 @@ export function thirdDomain({ recovery, sites = [] }: Document): number | undefi
   return name === undefined ? undefined : domainNames(sites).indexOf(name);
 }
 
-/** Between two sites alone a lost site and a cut line look the same: who decides by itself needs a vote somewhere else. */
+/**
+ * Checks the settings for the third vote. With only two sites, a lost site and a cut link look the same, so automatic
+ * failover needs a vote elsewhere.
+ */
 export function voteFindings(document: Document): Finding[] {
   const { recovery, sites = [] } = document;
   const { declare, thirdSite, declareByHand } = recovery ?? {};

@@ -8,13 +8,16 @@ import { section, type Warning } from "../section.js";
 import { everyDomain, type WrittenDomain } from "../site/sitesSection.js";
 import type { SitesSpec } from "../site/sitesSpec.js";
 
-/** Lost nodes are not repaired: new ones are launched in their place. */
+/** Failed nodes are replaced by launching new ones instead of being repaired. */
 export interface AutoscalingSpec {
-  /** From the loss declared to the new node in service; on a platform that holds what a lost node had, from when that may leave it. */
+  /**
+   * The time from declaring the loss until the new node is in service. On a platform that delays eviction, it counts
+   * from when the work may leave the failed node.
+   */
   readonly launch: Law;
-  /** Probability that a launch works, in (0, 1]. */
+  /** The probability that a launch succeeds, in (0, 1]. */
   readonly works: number;
-  /** From a launch that failed to the end of the next one. */
+  /** The time from a failed launch to the end of the next attempt. */
   readonly retry: Law;
 }
 
@@ -31,7 +34,7 @@ type Document = {
 
 type Whole = { readonly autoscaling?: AutoscalingSpec | undefined; readonly sites?: SitesSpec | undefined };
 
-/** `autoscaling:` of a scenario. */
+/** The `autoscaling:` section of a scenario. */
 export const autoscaling = section({
   schema,
   spec({ autoscaling: written, sites = [] }: Document, { defaults }): AutoscalingSpec | undefined {

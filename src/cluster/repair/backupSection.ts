@@ -9,51 +9,54 @@ import { section } from "../section.js";
 import { domainNamed, domainNames } from "../site/sitesSection.js";
 import { domainsAround, holdsData, type SitesSpec } from "../site/sitesSpec.js";
 
-/** How old copies get that are made at intervals: the newest complete one is anything from `takes` to `takes + every` old. */
+/** The schedule of periodic copies. The newest complete copy is between `takes` and `takes + every` old. */
 interface Interval {
-  /** Seconds from the start of one to the start of the next. */
+  /** The seconds from the start of one copy to the start of the next. */
   readonly every: number;
-  /** Seconds each takes; it counts once complete. */
+  /** The seconds that each copy takes. It is usable only once complete. */
   readonly takes: number;
 }
 
-/** Which copies there are, where, and how a lost server is rebuilt elsewhere from the last one. */
+/** Which backups exist, where they are, and how a lost server is rebuilt from the latest one. */
 export interface BackupSpec extends Interval {
-  /** Does the scenario say that there is one: by itself, or as what spoilt data is restored from? Designs that live by a backup have one anyhow. */
+  /**
+   * True if the scenario specifies a backup, directly or as the source for restoring corrupted data. Designs that rely
+   * on a backup have one regardless.
+   */
   readonly isKept?: boolean;
-  /** The log is kept with the backup, piece by piece; absent = it is not. */
+  /** The schedule of log shipping to the backup, if any. */
   readonly logs?: Interval | undefined;
-  /** Seconds from one snapshot on the storage itself to the next; absent = there are none. */
+  /** The seconds between snapshots on the storage itself, if there are any. */
   readonly snapshots?: number | undefined;
-  /** The failure domain that the backup stands in, by number; absent = outside all of them. */
+  /** The index of the failure domain that holds the backup. If absent, it is outside all of them. */
   readonly domain?: number | undefined;
-  /** A person notices and declares. */
+  /** The time for an operator to notice the loss and decide to rebuild. */
   readonly declare: Law;
-  /** A new machine is provisioned. */
+  /** The time to provision a new machine. */
   readonly provision: Law;
-  /** The data is restored and the service started. */
+  /** The time to restore the data and start the service. */
   readonly restore: Law;
-  /** Probability that a restore works at the first attempt; absent = it always does. */
+  /** The probability that a restore succeeds at the first attempt. Defaults to 1. */
   readonly success?: number;
 }
 
-/** What data is recovered from, and how old that gets. */
+/** The copy that data is restored from, and its schedule. */
 export interface Recoverable extends Interval {
   readonly from: "backup" | "logs" | "snapshot";
 }
 
-/** What there is once the data is gone with what kept it: the backup, and the log since. */
+/** Returns the newest copy that survives the loss of the storage: the backup, or the logs shipped since. */
 export function leftOf({ every, takes, logs }: BackupSpec): Recoverable {
   return newest([{ from: "backup", every, takes }, ...(logs ? [{ from: "logs" as const, ...logs }] : [])]);
 }
 
-/** The last clean copy of data that is spoilt, and still where it was: a snapshot too. */
+/** Returns the newest clean copy of data that is corrupted on intact storage. This may also be a snapshot. */
 export function cleanOf(backup: BackupSpec): Recoverable {
   const { snapshots } = backup;
   return newest([leftOf(backup), ...(snapshots ? [{ from: "snapshot" as const, every: snapshots, takes: 0 }] : [])]);
 }
 
-/** Seconds that are lost at worst. */
+/** Returns the greatest age of the newest complete copy, which is the worst-case data loss in seconds. */
 export const oldest = ({ every, takes }: Interval): number => takes + every;
 
 const newest = (copies: readonly Recoverable[]): Recoverable => minBy(copies, oldest);
@@ -95,7 +98,7 @@ type Whole = {
   readonly storage?: { readonly domain?: number | undefined } | undefined;
 };
 
-/** `backup:` of a scenario. */
+/** The `backup:` section of a scenario. */
 export const backup = section({
   schema,
   reads: ["sites"],

@@ -1,7 +1,10 @@
 import type { ClusterPart } from "../clusterPart.js";
 import { strikingOrder } from "../node/strikingOrder.js";
 
-/** Who comes to mend a node sometimes takes a working one down by mistake: the wrong machine, the wrong cable. */
+/**
+ * Operator error: a technician who repairs a node sometimes takes down a working one, for example by pulling the wrong
+ * machine or cable.
+ */
 export const operator: ClusterPart = {
   name: "operator",
   faults({ operator: spec }) {

@@ -5,9 +5,9 @@ import { block, share } from "../../input/document/fields.js";
 import type { Law } from "../../kernel/distributions/law.js";
 import { section } from "../section.js";
 
-/** Mistakes of those who mend nodes. */
+/** Mistakes made by the technicians who repair nodes. */
 export interface OperatorSpec {
-  /** Probability, a repair by a crew, that a working node is taken down by mistake. */
+  /** The probability, per crew repair, that a working node is taken down by mistake. */
   readonly error: number;
   readonly detection: Law;
   readonly repair: Law;
@@ -27,7 +27,7 @@ type Document = { readonly operator?: z.output<typeof schema> | undefined };
 
 type Whole = { readonly operator?: OperatorSpec | undefined };
 
-/** `operator:` of a scenario. */
+/** The `operator:` section of a scenario. */
 export const operator = section({
   schema,
   spec({ operator: written }: Document, { defaults, detection }): OperatorSpec | undefined {

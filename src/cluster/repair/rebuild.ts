@@ -5,7 +5,10 @@ import { loseData, serve } from "../work/work.js";
 
 const { DECLARING, PROVISIONING, RESTORING } = Role;
 
-/** A server that is lost for good: a person decides, a new machine is provisioned, the last backup is restored on it. */
+/**
+ * Rebuilds a permanently lost server: an operator decides, a new machine is provisioned, and the latest backup is
+ * restored onto it.
+ */
 export const rebuild: ClusterPart = {
   name: "rebuild",
   build({ plant }) {
@@ -22,7 +25,7 @@ export const rebuild: ClusterPart = {
             answers: { isRebuilt: (node) => nodes.slotOf[node]! >= 0 },
             hears: {
               toRebuild(node) {
-                // What was destroyed was lost at once, with its domain.
+                // The data loss of a destroyed node was already counted with its failure domain.
                 if (!gates.isDestroyed(node)) loseData(bench, node, "storage", cluster.originOf[nodes.fault[node]!]!);
                 become(nodes, node, DECLARING);
                 declare.start(node, laws.declare);
@@ -37,7 +40,7 @@ export const rebuild: ClusterPart = {
                 become(nodes, node, RESTORING);
                 restore.start(node, laws.restore);
               },
-              /** The new machine serves; every part of it is new. */
+              /** The new machine serves, and all its components are new. */
               restore(node) {
                 nodes.fault[node] = -1;
                 serve(bench, node);

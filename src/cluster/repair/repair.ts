@@ -6,20 +6,23 @@ import { keepsHours } from "../node/fault.js";
 import { Role } from "../vocabulary.js";
 import { lastPlace } from "../work/work.js";
 
-/** Crews and those who wait for them. */
+/** The repair crews and the nodes that wait for them. */
 interface Repair extends ClusterBench {
   readonly repair: Activity;
-  /** Crews by pool; of each node the pool whose crews repair it, and of each fault those that know it, −1 = any. */
+  /**
+   * The number of crews in each pool, the pool that repairs each node, and the specialist pool for each fault (−1 for
+   * none).
+   */
   readonly crews: readonly number[];
   readonly poolOf: Int32Array;
   readonly experts: Int32Array;
-  /** Of each node its place in the queue of its pool (0 = none); of each pool crews at work and nodes that queue. */
+  /** Per node: its position in its pool's queue (0 if not queued). Per pool: the busy crews and the queued nodes. */
   readonly turn: Int32Array;
   readonly busy: Int32Array;
   readonly queued: Int32Array;
 }
 
-/** Repair of lost nodes by crews, first come, first served; at once where nobody is needed. */
+/** Repairs failed nodes. Crews serve them first come, first served; a repair that needs no crew starts at once. */
 export const repair: ClusterPart = {
   name: "repair",
   build(cluster) {
@@ -71,7 +74,9 @@ export const repair: ClusterPart = {
   },
 };
 
-/** One pool of crews for all, and one for each rack, each failure domain and each way to fail that has crews of its own. */
+/**
+ * Builds one shared pool of crews, plus one for each rack, failure domain and failure mode that has dedicated crews.
+ */
 export function crewPools({ plant, nodes, faults }: Cluster): Pick<Repair, "crews" | "poolOf" | "experts"> {
   const { crews, membership, sites = [] } = plant;
   const pools = [crews];
@@ -85,7 +90,7 @@ export function crewPools({ plant, nodes, faults }: Cluster): Pick<Repair, "crew
   const skills = new Map<string, number>();
   const experts = Int32Array.from(faults, ({ name, crews: own }) => {
     if (own === undefined) return -1;
-    // Classes of nodes may have different crews for what they call the same.
+    // Node classes may have different crews for failure modes of the same name.
     const skill = `${own} for ${name}`;
     if (!skills.has(skill)) skills.set(skill, pools.push(own) - 1);
     return skills.get(skill)!;
@@ -93,15 +98,15 @@ export function crewPools({ plant, nodes, faults }: Cluster): Pick<Repair, "crew
   return { crews: pools, poolOf, experts };
 }
 
-/** Whose crews repair a node that has failed. */
+/** Returns the pool whose crews repair a failed node. */
 function poolFor({ nodes, poolOf, experts }: Repair, node: NodeId): number {
   const pool = experts[nodes.fault[node]!]!;
   return pool < 0 ? poolOf[node]! : pool;
 }
 
 /**
- * A declared node goes to repair: at once where nobody is needed, else when a crew is free, first come, first served. Where nothing
- * can be done it waits to be sent again.
+ * Sends a node that is declared down to repair: at once if no crew is needed, otherwise when one is free. If repair is
+ * not possible now, it must be requested again later.
  */
 function toRepair(own: Repair, node: NodeId): void {
   const { cluster, nodes, work, gates, turn, queued } = own;
@@ -113,7 +118,7 @@ function toRepair(own: Repair, node: NodeId): void {
   queued[pool]!++;
 }
 
-/** A repair, or the wait for a crew, is broken off; the crew is free for others. */
+/** Cancels a node's repair or its wait for a crew, and frees the crew. */
 function halted(own: Repair, node: NodeId): void {
   const { cluster, nodes, turn, busy, queued } = own;
   const pool = poolFor(own, node);
@@ -125,7 +130,7 @@ function halted(own: Repair, node: NodeId): void {
   dispatchCrews(own, pool);
 }
 
-/** Every free crew of a pool takes the node that has waited longest for it, as long as there are parts. */
+/** Sends each free crew of a pool to the longest-waiting node, as long as there are spare parts. */
 function dispatchCrews(own: Repair, pool: number): void {
   while (own.queued[pool]! > 0 && isFree(own, pool)) {
     const node = firstInQueue(own, pool);
@@ -135,7 +140,7 @@ function dispatchCrews(own: Repair, pool: number): void {
   }
 }
 
-/** Is there a crew that has nothing to do, and a part for it? */
+/** Returns whether a pool has an idle crew and a spare part is available. */
 const isFree = ({ crews, busy, gates }: Repair, pool: number): boolean => busy[pool]! < crews[pool]! && gates.hasPart();
 
 function sendCrew(own: Repair, node: NodeId, pool: number): void {
@@ -149,7 +154,7 @@ function startRepair({ cluster, nodes, gates, repair }: Repair, node: NodeId): v
   repair.start(node, fault.repair, keepsHours(fault) ? gates.pace() : 1);
 }
 
-/** Crews go home, or come: what they have begun waits for them. */
+/** Pauses or resumes the repairs in progress when working hours end or begin. */
 function goOnAt({ cluster, nodes, repair }: Repair, speed: number): void {
   for (const [node, fault] of nodes.fault.entries()) {
     if (fault >= 0 && keepsHours(cluster.faults[fault]!)) repair.scale(node, speed);
@@ -166,7 +171,7 @@ function firstInQueue(own: Repair, pool: number): NodeId {
   return first;
 }
 
-/** A repair has helped: the mode that failed is new, the node is back, and its crew is free for the next. */
+/** Completes a successful repair: the failed mode is renewed, the node recovers and its crew takes the next node. */
 function repaired(own: Repair, node: NodeId): void {
   const { cluster, nodes, work, signals } = own;
   const { mode, needsCrew, replaces } = cluster.faults[nodes.fault[node]!]!;

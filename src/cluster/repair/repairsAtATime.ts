@@ -6,8 +6,8 @@ import type { CalendarSpec } from "./calendar/calendarSection.js";
 const WEEK = 7;
 
 /**
- * How many nodes the crews that all share would repair at a time, on average, if none had to wait for one: by Little's law how often one
- * fails × how long its repair takes. With fewer crews, broken nodes become more and more.
+ * Returns how many nodes the shared crews would be repairing on average if none had to wait. By Little's law this is
+ * the failure rate times the repair time. With fewer crews, the backlog of failed nodes grows.
  */
 export function repairsAtATime({ classes, workingHours }: ClusterSpec): number {
   const worked = workingHours ? shareWorked(workingHours) : 1;
@@ -17,10 +17,13 @@ export function repairsAtATime({ classes, workingHours }: ClusterSpec): number {
   return sumBy(classes, ({ count, modes }) => count * ofNode(modes));
 }
 
-/** Does each failure take a crew? Of redundant parts, and where a restart may help, it is not known how often it comes to that. */
+/**
+ * Returns whether every failure of a mode needs a shared crew. With redundant components or restarts, it is unknown how
+ * often one is needed.
+ */
 const comesToThem = ({ needsCrew, crews, parts, restarts }: FailureModeSpec): boolean =>
   needsCrew && crews === undefined && parts.count === 1 && !restarts;
 
-/** The share of all time in which crews work. */
+/** Returns the fraction of all time during which crews work. */
 export const shareWorked = ({ days, hours, holiday }: CalendarSpec): number =>
   (days / WEEK) * (hours / DAY) * (1 - holiday);

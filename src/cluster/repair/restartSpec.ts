@@ -11,12 +11,12 @@ const restart = block({
   helps: share.optional().describe("Probability that a restart helps."),
 });
 
-/** What is tried on the node itself before its work leaves it: a restart, or one thing after another. */
+/** The schemas for what is tried on a node before failover: a single restart, or a sequence of them. */
 export const restarts = [restart, z.array(restart).min(1).max(10)] as const;
 
 type Written = z.output<(typeof restarts)[number]>;
 
-/** Every restart, in its order; `what` names the field whose defaults are filled. */
+/** Returns every restart attempt in order. `field` names the field whose defaults are filled in. */
 export function restartsOf(written: Written, what: string, defaults: Defaults): RestartSpec[] {
   const rows = Array.isArray(written) ? written : [written];
   return rows.flatMap(({ restart: takes, tries, helps }) => {

@@ -1,8 +1,8 @@
 import type { ClusterPart } from "../clusterPart.js";
 
 /**
- * Repairs that may not help. What failed is restarted where it stands before its work leaves the node: after the last restart that did
- * not help the node is given up, and what its fault takes anyway begins. And a new node may be refused, and is asked for again.
+ * Repairs that may fail. A failed node is restarted in place before its work moves; if the last restart fails, the
+ * fault's normal recovery begins. Likewise, the launch of a new node may be refused and is then retried.
  */
 export const restarts: ClusterPart = {
   name: "restarts",
@@ -10,9 +10,9 @@ export const restarts: ClusterPart = {
     faults.some(({ otherwise }) => otherwise >= 0)
       ? {
           choices: {
-            /** Does a restart help? 0 yes, 1 no. */
+            /** Whether a restart succeeds: 0 yes, 1 no. */
             restartHelps: { of: "node", mayFail: true },
-            /** Is a new node launched? 0 yes, 1 no. */
+            /** Whether a new node launches: 0 yes, 1 no. */
             launchWorks: { of: "node", mayFail: true },
           },
           bind({ nodes, signals, choice }) {

@@ -7,17 +7,18 @@ import { uniform } from "../../kernel/distributions/uniform.js";
 import { exp, log1p } from "../../kernel/math/maths.js";
 import type { LineSpec } from "./line.js";
 
-/** Equal shares of a law of cuts, each of which its middle stands for. */
+/** The number of equal-probability slices of the outage distribution, each represented by its midpoint. */
 const POINTS = 256;
 
 /**
- * How old a copy is at any moment, where the line to it is cut now and then. While it is, the copy ages by a second a second; then
- * what was written meanwhile follows beside what is written, and it takes ρ/(1 − ρ) times as long as the cut to catch up, ρ being the
- * part of the line that writes take. So it is behind for c/(1 − ρ) of every life + c seconds, c the mean cut.
- *
- * Lines and sites fail independently of one another: a site that is lost finds the copy as old as any moment would. Hence this law is
- * all that cuts are to a copy that nobody waits for, and no state is needed for them. Where writes wait for the copy, `givenUp` after a
- * cut begins (its mean), only what is left of the cut counts. `whole` is the age while the line works; undefined = 0.
+ * Returns the distribution of a replica's lag at a random moment, if its link is sometimes cut. During a cut the lag
+ * grows by one second per second. Afterwards the backlog is sent alongside new writes, so catching up takes ρ/(1 − ρ)
+ * times as long as the cut, where ρ is the link's utilization. The replica is thus behind for c/(1 − ρ) of every life +
+ * c seconds, where c is the mean cut.
+ * Links and sites fail independently, so a site loss sees the lag of a random moment. This distribution therefore
+ * captures all the effect of cuts on an asynchronous replica, and they need no state. With synchronous replication,
+ * writes resume `syncTimeout` (a mean) after a cut begins, and only the rest of the cut counts. `baseLag` is the lag
+ * while the link works; undefined means 0.
  */
 export function ageWithCuts(whole: Law | undefined, line: LineSpec, givenUp = 0): Law | undefined {
   const { life, repair, used } = line;
@@ -32,13 +33,14 @@ export function ageWithCuts(whole: Law | undefined, line: LineSpec, givenUp = 0)
   });
 }
 
-/** Something that takes a standby away. */
+/** A recurring event that makes a standby unavailable. */
 type Absence = Pick<LineSpec, "life" | "repair">;
 
 /**
- * How old the copy of a standby is that was away, and takes over from a server that was lost meanwhile: as much as it missed until then. Any
- * moment of an absence is as likely, and longer ones are met more often. That who is back first says something of it is neglected; without
- * memory in the repairs it does not. `givenUp` after it began (its mean) writes went on.
+ * Returns the lag of a standby that was down and takes over from a server that failed meanwhile: everything that it
+ * missed until then. All moments of an absence are equally likely, so longer absences weigh more. That the standby
+ * returned first is ignored, which is exact for memoryless repairs. Writes resumed `syncTimeout` (a mean) after the
+ * absence began.
  */
 export function ageOfAbsent(absences: readonly Absence[], givenUp = 0): Law {
   const parts = absences.flatMap((absence) => {
@@ -49,17 +51,17 @@ export function ageOfAbsent(absences: readonly Absence[], givenUp = 0): Law {
 }
 
 interface Behind {
-  /** Mean length of what counts of a cut. */
+  /** The mean length of the portion of a cut that counts. */
   readonly seconds: number;
-  /** How old the copy is while it is behind. */
+  /** The replica's lag while it is behind. */
   readonly age: Law;
 }
 
 /**
- * At a moment in a cut, or in the catching up after it, the age is anything up to the cut's length, and longer cuts are met more
- * often. Exponential cuts make that an exponential; if its next cut finds the copy still behind, the age grows from there, as the
- * backlog of a fluid queue with exponential on and off times does: P(older than a) = exp(−a·(1/c − ρ/(1 − ρ)/life)). For other laws
- * that is neglected.
+ * Returns the lag during a cut and the catch-up after it. It is uniform up to the cut's length, and longer cuts weigh
+ * more. With exponential cuts it is exponential. If the next cut finds the replica still behind, the lag grows from
+ * there, like the backlog of a fluid queue with exponential on and off times: P(lag > a) = exp(−a·(1/c − ρ/(1 −
+ * ρ)/life)). That effect is ignored for other distributions.
  */
 function behindBy({ life, repair, used }: LineSpec, givenUp: number): Behind | undefined {
   if (life.mean === Number.POSITIVE_INFINITY) return undefined;

@@ -7,28 +7,28 @@ import type { Defaults } from "../../input/presets/defaults.js";
 import { exponential } from "../../kernel/distributions/exponential.js";
 import type { Law } from "../../kernel/distributions/law.js";
 
-/** The line to a copy that is elsewhere, and how it is cut. */
+/** The WAN link to a remote replica, and how it fails. */
 export interface LineSpec {
-  /** From the end of one cut to the next. */
+  /** The time from the end of one cut to the start of the next. */
   readonly life: Law;
   readonly repair: Law;
-  /** The part of what the line carries that is written, on average, below 1: what is left is there to catch up with. */
+  /** The mean utilization of the link by writes, below 1. The rest is available for catching up. */
   readonly used: number;
 }
 
-/** A line is 1.4 times as long as the way is far. Assumed. */
+/** The assumed ratio of cable length to straight-line distance. */
 const ROUTE = 1.4;
 
-/** Seconds a metre of the way: light in fibre takes 5 µs a kilometre. */
+/** The one-way latency per meter of distance. Light in fiber takes 5 µs per kilometer. */
 export const FIBRE = ROUTE * 5e-9;
 
-/** What a packet carries on Ethernet: 1500 bytes but for 40 of headers. */
+/** The payload of an Ethernet packet: 1500 bytes minus 40 of headers. */
 const SEGMENT = 1460;
 
 /**
- * What one connection carries over a line of so many metres that loses a share of its packets, in bytes a second: at most its
- * bandwidth, and segment/(round trip·√loss) (the Mathis equation as GÉANT's wiki gives it, for losses
- * below a per cent).
+ * Returns the bytes per second that one connection carries over a lossy link, with `distance` in meters. It is the
+ * smaller of the bandwidth and segment/(round trip·√loss), the Mathis equation as GÉANT's wiki gives it, valid for
+ * losses below 1%.
  */
 export function throughput({ link = Number.POSITIVE_INFINITY, distance = 0, loss = 0 }: Lossy): number {
   return Math.min(link, SEGMENT / (2 * distance * FIBRE * Math.sqrt(loss)));
@@ -42,7 +42,7 @@ interface Lossy {
 
 const KINDS = ["fibre", "leased"] as const;
 
-/** `replication.line`: a word or a block. */
+/** The schema of `replication.line`, given as a keyword or a block. */
 export const line = z
   .union([
     z.enum(KINDS),
@@ -62,14 +62,14 @@ export const line = z
 
 export type WrittenLine = z.output<typeof line>;
 
-/** What else `replication:` says of the line. */
+/** The other fields of `replication:` that describe the link. */
 interface Beside extends Lossy {
   readonly writes?: number | undefined;
 }
 
 const blockOf = (written: WrittenLine) => (typeof written === "string" ? { kind: written } : written);
 
-/** The line, every default filled. */
+/** Resolves the link, filling in every default. */
 export function lineOf(written: WrittenLine, beside: Beside, defaults: Defaults): LineSpec {
   const { distance = 0, writes } = beside;
   const given = blockOf(written);
@@ -88,10 +88,10 @@ export function lineOf(written: WrittenLine, beside: Beside, defaults: Defaults)
   };
 }
 
-/** The length of cable that the preset of a life is for. */
+/** The cable length in meters that the preset lifetime refers to. */
 const THOUSAND_KM = 1e6;
 
-/** What of a line cannot be. */
+/** Returns errors for impossible link settings. */
 export function lineFindings(written: WrittenLine | undefined, beside: Beside, defaults: Defaults): Finding[] {
   if (written === undefined) return [];
   const given = blockOf(written);

@@ -7,14 +7,14 @@ import { loseData } from "../work/work.js";
 const { ACTIVE, LOST } = Role;
 
 interface Writes extends ClusterBench {
-  /** Of each node: 1 = it has served without any copy beside it, so that only it has what was written then. */
+  /** Per node: 1 if it has served without a working replica, so that it alone has the writes from that time. */
   readonly ahead: Int32Array;
 }
 
 /**
- * Who alone has the newest writes. A server that goes on without its standby writes what nobody else has. If it is lost as well, and the
- * standby is back first, that lacks it: some software promotes it all the same, and the writes are gone; other software waits for the one
- * that has them. Once both work, each has everything: how long a copy takes to catch up is left out.
+ * Tracks which node alone has the newest writes. A server that continues without its standby accumulates unreplicated
+ * writes. If it fails too and the standby returns first, some platforms promote the standby anyway and lose those
+ * writes, while others wait for the server. Once both work, both have everything; catch-up time is not modeled.
  */
 export const newestWrites: ClusterPart = {
   name: "newestWrites",
@@ -38,11 +38,14 @@ export const newestWrites: ClusterPart = {
   },
 };
 
-/** A lost node that has writes which this one lacks; −1 = there is none. */
+/** Returns a failed node that has writes which this node lacks, or −1 if there is none. */
 const aheadOf = ({ ahead, nodes }: Writes, node: NodeId): NodeId =>
   ahead.findIndex((is, other) => is === 1 && other !== node && nodes.role[other]! >= LOST);
 
-/** Somebody serves: what a lost node is ahead is gone, and whoever works beside the server has what that writes. */
+/**
+ * Updates the state while a node serves: a failed node's unreplicated writes are lost, and any working standby has the
+ * server's writes.
+ */
 function served(own: Writes): void {
   const { ahead, nodes, work } = own;
   const server = nodes.role.indexOf(ACTIVE);
@@ -53,7 +56,7 @@ function served(own: Writes): void {
   else if (work.halted[0] === 0) ahead[server] = 1;
 }
 
-/** What was in a destroyed place comes back empty. */
+/** Loses the unreplicated writes of a node whose failure domain was destroyed, since it returns empty. */
 function destroyed(own: Writes): void {
   const { ahead, gates } = own;
   const node = ahead.indexOf(1);
@@ -62,7 +65,7 @@ function destroyed(own: Writes): void {
   else lose(own, node);
 }
 
-/** Was a place destroyed in which every node stood? That is counted as the loss of all data. */
+/** Returns whether a failure domain that held every node was destroyed. That already counts as the loss of all data. */
 function isAllGone({ cluster: { plant, nodes }, gates }: Writes): boolean {
   const { sites = [] } = plant;
   return sites.some(({ fails }, domain) => fails?.destroys && gates.isDark(domain) && holdsData(plant, nodes, domain));

@@ -12,13 +12,13 @@ const { IDLE, ACTIVE, MANUAL, LOST } = Role;
 
 interface Copies extends ClusterBench {
   readonly spec: ReplicationSpec;
-  /** Is there a copy at each of several sites, rather than with each of several nodes? */
+  /** True if there is one replica per site, rather than one per node. */
   readonly bySite: boolean;
   readonly places: readonly DomainSpec[];
-  /** One cell each: 1 = writes stand still; the line to the copy is cut. */
+  /** Single cells: 1 if writes are stalled, and 1 if the link to the replica is cut. */
   readonly stalled: Int32Array;
   readonly cut: Int32Array;
-  /** Of each node: 1 = only it has what was written while it served alone; empty where that is not followed. */
+  /** Per node: 1 if it alone has the writes from when it served alone. Empty if this is not tracked. */
   readonly ahead: Int32Array;
   readonly alone: Activity;
   readonly lineCut: Activity;
@@ -26,13 +26,16 @@ interface Copies extends ClusterBench {
 }
 
 /**
- * A standby's copy of the data, or that of each of several sites. Where copies lag behind, what the one that goes on lacks is lost.
- * Where every write waits for another copy, writes stand still when the last standby, a site, or the line between them is lost, until
- * the others go on without it or it is back.
+ * Data replication to a standby or between sites. With asynchronous replication, whatever the surviving replica lacks
+ * is lost. With synchronous replication, writes stall when the last standby, a site or the link is lost, until it
+ * returns or the others continue without it.
  */
 export const replication: ClusterPart = {
   name: "replication",
-  /** Writes that stand still are charged to it; a disruption of its own it is not, but one of whatever took the copy. */
+  /**
+   * The origin of stalled writes. It has no disruption class of its own, and uses that of whatever took the replica
+   * down.
+   */
   origins({ replication: spec, classes }) {
     if (!spec?.stall) return [];
     const copy = { name: "replication", disruption: classes[0]?.modes[0]?.disruption ?? "node" };
@@ -102,7 +105,7 @@ export const replication: ClusterPart = {
           },
           blames: { lineCut: () => ofLine },
           answers: {
-            // Whoever sends a standby what it writes knows when it is gone.
+            // A primary that replicates to a standby notices when it fails.
             ...(!bySite && { staysUnseen: () => false }),
             attribute: (seconds, sums, from) => attribute(own, cut[0] === 1 ? ofLine : ofCopy, seconds, sums, from),
           },
@@ -115,19 +118,25 @@ export const replication: ClusterPart = {
   },
 };
 
-/** Does a standby go on with the copy that it has, as the server is still lost? One that was away itself lacks more (`newestWrites`). */
+/**
+ * Returns whether a standby is promoted with its current copy while the server is still down. A standby that was down
+ * itself lacks more (see `unreplicatedWritesMechanism`).
+ */
 function isPromoted({ nodes, work, gates, ahead }: Copies, node: NodeId): boolean {
   if (work.sure[node] === 1 || gates.isAttended(node)) return false;
   return !ahead.some((is, other) => is === 1 && other !== node && nodes.role[other]! >= LOST);
 }
 
-/** A copy that is too old for a takeover by itself is promoted by a person, if no server is back first. */
+/**
+ * Returns the cause of a failover's data loss. A replica that lags too much for automatic failover is promoted by an
+ * operator, unless a server returns first.
+ */
 const whoPromotes = ({ spec, nodes }: Copies, node: NodeId) =>
   spec.maxLag !== undefined && nodes.role[node] === MANUAL ? "promotion" : "takeover";
 
 const whatTook = ({ cluster, nodes }: Copies, node: NodeId): OriginId => cluster.originOf[nodes.fault[node]!]!;
 
-/** The copy that writes wait for is gone: they stand still, unless they went on without it already. */
+/** Stalls writes because their synchronous replica is gone, unless they already continue without it. */
 function copyGone(own: Copies, why: OriginId): void {
   const { spec, stalled, cut, alone } = own;
   if (!spec.stall || stalled[0] === 1 || cut[0] === 1) return;
@@ -136,7 +145,7 @@ function copyGone(own: Copies, why: OriginId): void {
   alone.start(0, spec.stall);
 }
 
-/** A copy is there again: while the line to it is cut, that helps nobody. */
+/** Handles a replica's return, which has no effect while the link to it is cut. */
 function copyBack(own: Copies): void {
   if (own.cut[0] !== 1) waitsNoMore(own);
 }
@@ -152,7 +161,7 @@ function goOn(own: Copies): void {
   resume(own);
 }
 
-/** The last node at a site is lost, by itself or with the site: nobody there has a copy of what the others write. */
+/** Handles the loss of a site's last node, alone or with the site. The site no longer replicates the others' writes. */
 function siteGone(own: Copies, node: NodeId): void {
   const { inPlace, firstRestart } = own.cluster.faults[own.nodes.fault[node]!]!;
   if (!inPlace && firstRestart < 0) leftBehind(own, node);
@@ -160,7 +169,7 @@ function siteGone(own: Copies, node: NodeId): void {
   else waitsNoMore(own);
 }
 
-/** What a site had not yet sent to the others is lost with it. What a recovery between sites loses it says itself. */
+/** Records the loss of the writes that a site had not yet sent. Site recovery records its own data loss. */
 function leftBehind(own: Copies, node: NodeId): void {
   const { spec, cluster, gates } = own;
   if (spec.lag && !cluster.plant.recovery && !gates.isAttended(node))
@@ -169,19 +178,19 @@ function leftBehind(own: Copies, node: NodeId): void {
 
 const placeOf = ({ places }: Copies, node: NodeId): DomainSpec => places.find((place) => isIn(place, node))!;
 
-/** How many nodes work at a site. */
+/** Returns how many nodes work at a site. */
 function workingAt({ nodes }: Copies, { first, end }: DomainSpec): number {
   let working = 0;
   for (let node = first; node < end; node++) if (nodes.role[node]! < LOST) working++;
   return working;
 }
 
-/** Does somebody serve outside a place, who writes to it? */
+/** Returns whether a node outside this site is serving, and so writing to it. */
 function servesBeside({ nodes }: Copies, place: DomainSpec): boolean {
   return nodes.role.some((role, node) => role === ACTIVE && !isIn(place, node));
 }
 
-/** Is there a copy at the other end of the line that writes wait for? */
+/** Returns whether there is a replica at the other end of the link for writes to wait for. */
 function hasCopy(own: Copies): boolean {
   const { nodes, bySite, places } = own;
   if (nodes.count[ACTIVE] === 0) return false;

@@ -6,7 +6,7 @@ import { keepsCopies, servesEverywhere, spansSites } from "../traits.js";
 import { lineFindings, throughput } from "./line.js";
 import { lags, type WrittenReplication } from "./replicationSchema.js";
 
-/** What the checks of a replication read of a scenario. */
+/** The scenario fields that the replication checks read. */
 export interface ReplicationDocument {
   readonly replication?: WrittenReplication | undefined;
   readonly storage?: unknown;
@@ -14,7 +14,10 @@ export interface ReplicationDocument {
   readonly recovery?: { readonly lag?: LawNotation | undefined } | undefined;
 }
 
-/** What of a replication cannot be: where it stands, what means nothing in its mode, a line that carries too little. */
+/**
+ * Returns errors in `replication:`: a design that it does not fit, fields that do not apply to its mode, or a link with
+ * too little capacity.
+ */
 export function replicationFindings(document: ReplicationDocument, about: About): Finding[] {
   const { replication: written } = document;
   if (written === undefined) return [];

@@ -5,16 +5,17 @@ import { line } from "./line.js";
 
 const MODES = ["sync", "semi-sync", "async", "drbd-a", "drbd-b", "drbd-c"] as const;
 
-/** Does the copy lag behind, as no write waits for it? */
+/** Returns whether a replication mode is asynchronous, so that the replica lags. */
 export const lags = (mode: (typeof MODES)[number]): boolean => mode === "async" || mode === "drbd-a";
 
 /**
- * Is a standby promoted that was away while others wrote? Patroni promotes none that may lack something (synchronous_mode), or more than
- * maximum_lag_on_failover (docs/replication_modes.rst), and DRBD waits for its peer. A source of MySQL that goes on alone tells nobody.
+ * Returns whether a mode promotes a standby that was down while writes continued. Patroni does not promote one that may
+ * lack writes (synchronous_mode) or lags by more than maximum_lag_on_failover (docs/replication_modes.rst), and DRBD
+ * waits for its peer. A MySQL source that continues alone does not tell anyone.
  */
 export const forgets = (mode: (typeof MODES)[number]): boolean => mode === "semi-sync";
 
-/** How a copy follows: `replication:`. */
+/** The schema of `replication:`. */
 export const replication = block({
   mode: z
     .enum(MODES)

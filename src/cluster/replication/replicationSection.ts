@@ -11,30 +11,32 @@ import { FIBRE, type LineSpec, lineOf, throughput } from "./line.js";
 import { type ReplicationDocument, replicationFindings } from "./replicationChecks.js";
 import { forgets, lags, replication as schema, type WrittenReplication } from "./replicationSchema.js";
 
-/** How the standby's copy follows. */
+/** How data is replicated to the standby. */
 export interface ReplicationSpec {
-  /** How old the copy is at any moment, cuts of its line included; absent = it has every write. */
+  /** The replica's lag at a random moment, including link cuts. If absent, it has every write. */
   readonly lag?: Law | undefined;
-  /** The last standby, or a site, is lost: until writes no longer wait for it; absent = they never do. */
+  /** How long writes stall after the last standby or a site is lost. If absent, writes never wait. */
   readonly stall?: Law | undefined;
   /**
-   * A standby was away while its server wrote alone, and that is lost too: the standby is promoted as it is, or waits for the server. Absent:
-   * copies are those of sites, of which that is not followed.
+   * What happens if a standby was down while its server wrote alone, and the server then fails: the standby is promoted
+   * as it is, or waits for the server. Absent for replication between sites, where this is not tracked.
    */
   readonly stale?: "promoted" | "waits" | undefined;
-  /** Absent = the line to the copy is never cut. */
+  /** If absent, the link to the replica is never cut. */
   readonly line?: LineSpec | undefined;
-  /** How old a copy may be that is promoted without a person, in seconds; absent = as old as it is. */
+  /** The greatest lag, in seconds, at which a replica is promoted automatically. If absent, there is no limit. */
   readonly maxLag?: number | undefined;
-  /** Probability that it is no older, in [0, 1]. */
+  /** The probability that the lag is within `maxLag`, in [0, 1]. */
   readonly promotable: number;
-  /** How much longer a write takes as it waits for the copy; 0 = it does not. */
+  /** The latency that waiting for the replica adds to a write; 0 if writes do not wait. */
   readonly roundTrip: number;
-  /** How long a write may wait for that; absent = nobody said. */
+  /** The limit on that added latency, if one was specified. */
   readonly writeWithin?: number | undefined;
 }
 
-/** Probability that a takeover works by itself: it does, and the copy is new enough. */
+/**
+ * Returns the probability that a failover succeeds automatically: the takeover works and the replica is recent enough.
+ */
 export const promotes = ({ takeover, replication }: Promoting): number =>
   takeover.coverage * (replication?.promotable ?? 1);
 
@@ -43,7 +45,10 @@ interface Promoting {
   readonly replication?: ReplicationSpec | undefined;
 }
 
-/** Metres within which a write is at the copy and back in so many seconds. */
+/**
+ * Returns the greatest distance in meters at which a write reaches the replica and is acknowledged within `roundTrip`
+ * seconds.
+ */
 export const reachOf = (roundTrip: number): number => roundTrip / (2 * FIBRE);
 
 type Document = ReplicationDocument & {
@@ -52,7 +57,7 @@ type Document = ReplicationDocument & {
 
 type Whole = { readonly replication?: ReplicationSpec | undefined; readonly recovery?: object | undefined };
 
-/** `replication:` of a scenario. */
+/** The `replication:` section of a scenario. */
 export const replication = section({
   schema,
   reads: ["architecture", "storage", "sites", "recovery"],
@@ -109,7 +114,7 @@ export const replication = section({
   delays: ({ replication: spec }: Whole) => (spec?.stall ? [spec.stall] : []),
 });
 
-/** What sites have where nobody says: a copy that lags. */
+/** Returns the default replication between sites, which is asynchronous. */
 function usual({ state, recovery }: Document, { design, defaults }: Ground): WrittenReplication | undefined {
   if (state === "stateless" || !spansSites(design)) return undefined;
   if (servesEverywhere(design)) return { mode: "async" };
@@ -117,9 +122,10 @@ function usual({ state, recovery }: Document, { design, defaults }: Ground): Wri
 }
 
 /**
- * The age of the copy where bursts queue for the line: they come at λ = writes/burst and leave at μ = link/burst, an M/M/1 queue. One
- * that comes finds k before it with probability (1 − ρ)ρᵏ, ρ = λ/μ, and waits for k + 1 of them to leave: a geometric sum of
- * exponentials, which is exponential with the mean 1/(μ(1 − ρ)) = burst/(link − writes). Undefined where that is not said.
+ * Returns the replica's lag if bursts of writes queue for the link, or undefined if these settings are absent. Bursts
+ * arrive at λ = writes/burst and leave at μ = link/burst, an M/M/1 queue. An arrival finds k ahead of it with
+ * probability (1 − ρ)ρᵏ, ρ = λ/μ, and waits for k + 1 departures. This geometric sum of exponentials is exponential
+ * with mean 1/(μ(1 − ρ)) = burst/(link − writes).
  */
 function queued(written: WrittenReplication): Law | undefined {
   const { writes, link, burst } = written;

@@ -11,18 +11,18 @@ const { ACTIVE, LOST, LATENT, BROKEN, RESTARTING } = Role;
 
 interface Domains extends ClusterBench {
   readonly domains: readonly DomainSpec[];
-  /** Of each domain the fault that its failure is to a node; −1 = it never fails. */
+  /** Per domain: the fault that its failure causes on a node, or −1 if it never fails. */
   readonly faults: readonly FaultId[];
   readonly fails: Activity;
   readonly mended: Activity;
-  /** Of each domain: 1 = it is down. Of each node: how many of the domains it is in are down. */
+  /** Per domain: 1 if it is down. Per node: how many of its enclosing domains are down. */
   readonly down: Int32Array;
   readonly dark: Int32Array;
 }
 
 /**
- * Failure domains: when one fails, every node in it does, and none is repaired until all the domains that it is in are back. Then
- * it starts again; where the domain was destroyed, it is new.
+ * Failure domains. When one fails, all its nodes fail, and none is repaired until all the domains that contain it are
+ * back. The node then restarts, or is new if the domain was destroyed.
  */
 export const domains: ClusterPart = {
   name: "domains",
@@ -91,7 +91,9 @@ function live({ domains, fails }: Domains, domain: number): void {
   if (failure) fails.start(domain, failure.life);
 }
 
-/** Who stands in it, or in a domain inside it, hears that it has just gone dark, or is back, unless something else keeps it dark. */
+/**
+ * Signals that a domain and those inside it have gone down or come back, except for any that another domain keeps down.
+ */
 function tell(own: Domains, turned: number, isDown: boolean): void {
   const { first, end } = own.domains[turned]!;
   const origin = own.cluster.originOf[own.faults[turned]!]!;
@@ -101,14 +103,14 @@ function tell(own: Domains, turned: number, isDown: boolean): void {
   }
 }
 
-/** How many of a domain and those around it are down. */
+/** Returns how many of a domain and its enclosing domains are down. */
 function downAround({ domains, down }: Domains, domain: number): number {
   let count = 0;
   for (let around = domain; around >= 0; around = domains[around]!.within) count += down[around]!;
   return count;
 }
 
-/** Every node in it that works fails; what is being repaired there is left where it is. */
+/** Fails a domain and every working node in it. Repairs in progress there are suspended. */
 function domainFailed(own: Domains, domain: number): void {
   const { domains, faults, nodes, signals, down, dark, mended } = own;
   const spec = domains[domain]!;
@@ -125,7 +127,10 @@ function domainFailed(own: Domains, domain: number): void {
   for (const node of strikingOrder(own)) if (isIn(spec, node)) signals.nodeFails(node, faults[domain]!);
 }
 
-/** Whether a domain is serving and holds more members than the service can spare, even when all others are healthy. */
+/**
+ * Returns whether a domain is serving and holds more members than the service can spare, even when all others are
+ * healthy.
+ */
 function defeatsRedundancy({ cluster, domains, nodes, work, gates }: Domains, domain: number): boolean {
   if (!hasRedundantMembers(cluster) || work.halted[0]! > 0) return false;
   const { first, end } = domains[domain]!;
@@ -140,7 +145,7 @@ function defeatsRedundancy({ cluster, domains, nodes, work, gates }: Domains, do
   return false;
 }
 
-/** It is back, and so are its nodes, but for those that other domains still keep down. */
+/** Brings a domain and its nodes back, except for nodes that other domains still keep down. */
 function domainBack(own: Domains, domain: number): void {
   const { domains, down, dark } = own;
   const spec = domains[domain]!;
@@ -154,7 +159,7 @@ function domainBack(own: Domains, domain: number): void {
   }
 }
 
-/** What is in it is lost: the data, where all of it is here, and its backup, where that is here too. */
+/** Destroys a domain's contents: the data, if all of it is there, and the backup, if that is there too. */
 function destroyed(own: Domains, domain: number): void {
   const { domains, cluster, signals, faults } = own;
   const { plant } = cluster;
@@ -164,7 +169,7 @@ function destroyed(own: Domains, domain: number): void {
   loseData(own, 0, withBackup ? "everything" : "storage", cluster.originOf[faults[domain]!]!);
 }
 
-/** Nodes that are alike return together: those with the same fault in the same role. */
+/** Returns a domain's nodes ordered so that equivalent ones, with the same role and fault, return together. */
 function returningOrder({ nodes }: Domains, { first, end }: DomainSpec): NodeId[] {
   const inside = Array.from({ length: end - first }, (_, i): NodeId => first + i);
   const { role, fault, slotOf } = nodes;
@@ -172,13 +177,13 @@ function returningOrder({ nodes }: Domains, { first, end }: DomainSpec): NodeId[
   return inside.sort((a, b) => role[a]! - role[b]! || fault[a]! - fault[b]! || holds(a) - holds(b));
 }
 
-/** Is it declared, and waiting for its domain? */
+/** Returns whether a node has been declared down and is waiting for its domain. */
 function isHeld({ nodes }: Domains, node: NodeId): boolean {
   const role = nodes.role[node]!;
   return role === BROKEN || role === RESTARTING;
 }
 
-/** A node that stands where one was lost: nothing of the old one is left. */
+/** Replaces a destroyed node with a completely new one. */
 function renew({ nodes, work, signals }: Domains, node: NodeId): void {
   const role = nodes.role[node]!;
   if (role !== LOST && role !== LATENT && role !== BROKEN && role !== RESTARTING) return;

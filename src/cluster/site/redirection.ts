@@ -1,12 +1,12 @@
 import type { ClusterPart } from "../clusterPart.js";
 import { innermost, outermost } from "./sitesSpec.js";
 
-/** The clients of a lost site have all found another one. */
+/** Marks a lost site whose clients have all moved to another one. */
 const FOLLOWED = -1;
 
 /**
- * Where several sites serve, the clients of one that is lost are sent to the others once that is known, and come as the names that
- * they remember expire. Until then what they ask for is lost.
+ * Redirects the clients of a lost site when several sites serve. Once the loss is detected, they move as their cached
+ * DNS names expire. Until then their requests are lost.
  */
 export const redirection: ClusterPart = {
   name: "redirection",

@@ -10,7 +10,7 @@ import { type Ground, section } from "../section.js";
 import { type Designs, servesEverywhere, spansSites } from "../traits.js";
 import { DOMAIN_KINDS, type DomainFailure, type DomainKind, type DomainSpec, type SitesSpec } from "./sitesSpec.js";
 
-/** A domain as it is written: with nodes of its own, or with others inside. */
+/** A failure domain as written in a scenario. It contains either nodes or other domains. */
 export interface WrittenDomain {
   readonly name: string;
   readonly kind?: DomainKind | undefined;
@@ -66,7 +66,7 @@ type Document = {
 
 type Whole = { readonly sites?: SitesSpec | undefined; readonly disruptions?: readonly DisruptionSpec[] | undefined };
 
-/** `sites:` of a scenario: where the nodes are, and what fails with whom. */
+/** The `sites:` section of a scenario: where the nodes are, and which of them fail together. */
 export const sites = section({
   schema,
   reads: ["nodes", "nodeClasses", "architecture"],
@@ -91,15 +91,15 @@ export const sites = section({
     sites || disruptions?.some(({ mending }) => mending === "site") ? [] : ["loss of the site"],
 });
 
-/** The names of all domains, in the order of their numbers. */
+/** Returns the names of all domains, in index order. */
 export const domainNames = (written: readonly WrittenDomain[] = []): string[] =>
   written.flatMap(({ name, inside }) => [name, ...domainNames(inside)]);
 
-/** How many nodes a domain is written to hold, those inside others included. */
+/** Returns the number of nodes in a domain, including those in nested domains. */
 export const nodesIn = ({ nodes = 0, inside = [] }: WrittenDomain): number =>
   inside.reduce((sum, inner) => sum + nodesIn(inner), nodes);
 
-/** Of each domain, by name, its nodes, those inside others included: node-1… */
+/** Returns the names of each domain's nodes ("node-1"…), including those in nested domains, keyed by domain name. */
 export function nodesByDomain(written: readonly WrittenDomain[] = []): Record<string, string[]> {
   const found = new Map<string, string[]>();
   let last = 0;
@@ -116,14 +116,14 @@ export function nodesByDomain(written: readonly WrittenDomain[] = []): Record<st
   return Object.fromEntries(found);
 }
 
-/** A name that should be a domain's. */
+/** Reports an error unless `name` is the name of a failure domain. */
 export const domainNamed = (
   path: readonly PathPart[],
   name: string | undefined,
   written: readonly WrittenDomain[] | undefined,
 ): Finding[] => knownName("domain", path, name, domainNames(written), "there are no sites:");
 
-/** What a design of several sites has when nobody says: half of the nodes at each, the larger half at the first. */
+/** Returns the default sites of a multi-site design: half of the nodes at each, with the larger half at the first. */
 export function twoSites(nodes: number): WrittenDomain[] {
   const first = Math.ceil(nodes / 2);
   return [
@@ -189,7 +189,7 @@ function namesTwice(written: readonly WrittenDomain[]): Finding[] {
   });
 }
 
-/** Only where every site serves have clients another one to turn to at once. */
+/** Checks that `redirect` is used only where all sites serve, since only then can clients turn to another at once. */
 function redirectFindings(written: readonly WrittenDomain[], { design, designsThat }: Designs): Finding[] {
   const [other] = designsThat(servesEverywhere);
   return everyDomain(written).flatMap(({ domain, path }): Finding[] => {
@@ -201,7 +201,7 @@ function redirectFindings(written: readonly WrittenDomain[], { design, designsTh
   });
 }
 
-/** Every domain with its place, those around others first. */
+/** Returns every domain with its document path, with enclosing domains first. */
 export function everyDomain(written: readonly WrittenDomain[], path: readonly PathPart[] = ["sites"]): Placed[] {
   return written.flatMap((domain, i) => [
     { domain, path: [...path, i] },
@@ -237,6 +237,6 @@ function sumFindings(written: readonly WrittenDomain[], nodes: number | undefine
   return [{ path: ["sites"], message: `hold ${sum} nodes, but there are ${nodes}`, suggestion: `nodes: ${sum}` }];
 }
 
-/** How many zones there are, at any depth. */
+/** Returns the number of zones at any depth. */
 export const zonesIn = (sites: readonly WrittenDomain[]): number =>
   sites.reduce((sum, { kind, inside = [] }) => sum + (kind === "zone" ? 1 : 0) + zonesIn(inside), 0);

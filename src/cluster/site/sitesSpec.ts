@@ -2,11 +2,11 @@ import type { Law } from "../../kernel/distributions/law.js";
 import type { DisruptionClass } from "../disruption/disruptionClass.js";
 import type { NodeId } from "../ids.js";
 
-/** What a failure domain is: a region down to a host on which several nodes run, or what feeds some of these with power. */
+/** The kinds of failure domain, from a region down to a host that runs several nodes, and a shared power supply. */
 export const DOMAIN_KINDS = ["region", "zone", "site", "room", "rack", "power", "host"] as const;
 export type DomainKind = (typeof DOMAIN_KINDS)[number];
 
-/** What the loss of a domain is to those who state objectives: of whatever lies between a region and a host, a zone. */
+/** The disruption class of the loss of each kind of domain. Everything between a region and a host counts as a zone. */
 export const DISRUPTION_OF: Readonly<Record<DomainKind, DisruptionClass>> = {
   region: "region",
   zone: "zone",
@@ -17,59 +17,62 @@ export const DISRUPTION_OF: Readonly<Record<DomainKind, DisruptionClass>> = {
   host: "node",
 };
 
-/** A place, or a supply, whose failure takes every node in it. Domains lie within one another, or apart. */
+/** A location or supply whose failure takes down every node in it. Domains are either nested or disjoint. */
 export interface DomainSpec {
   readonly name: string;
   readonly kind: DomainKind;
-  /** Its nodes, by number: from `first` to before `end`. */
+  /** Its nodes, from `first` up to but excluding `end`. */
   readonly first: number;
   readonly end: number;
-  /** The domain that it lies in, by number; −1 = none. */
+  /** The index of the enclosing domain, or −1 if there is none. */
   readonly within: number;
-  /** Absent = it never fails as a whole. */
+  /** If absent, the domain never fails as a whole. */
   readonly fails?: DomainFailure | undefined;
-  /** Repair crews that work here alone; absent = those of the domain around it, or the cluster's. */
+  /** Repair crews dedicated to this domain. Defaults to those of the enclosing domain or the cluster. */
   readonly crews?: number | undefined;
 }
 
 export interface DomainFailure {
   readonly life: Law;
   readonly repair: Law;
-  /** From its failure to the cluster's finding that a node in it is lost. */
+  /** The time from the domain's failure until the cluster detects that a node in it is lost. */
   readonly detection: Law;
-  /** From its return to a node in it working again. */
+  /** The time from the domain's return until a node in it works again. */
   readonly restart: Law;
-  /** Where other sites serve too: from its loss being known to its clients having found them. */
+  /** If other sites serve too, the time from detecting the loss until its clients have moved to them. */
   readonly redirect?: Law | undefined;
-  /** True: what was in it is lost, and it comes back with everything new; false: it was only out of reach or without power. */
+  /**
+   * If true, its contents are lost and it returns with everything new. If false, it was only unreachable or without
+   * power.
+   */
   readonly destroys: boolean;
 }
 
-/** The failure domains of a cluster, those around others first. */
+/** The failure domains of a cluster, with enclosing domains first. */
 export type SitesSpec = readonly DomainSpec[];
 
-/** The domains that lie in no other. */
+/** Returns the domains that are not inside any other. */
 export const outermost = (sites: SitesSpec): DomainSpec[] => sites.filter(({ within }) => within < 0);
 
-/** Of those the ones with nodes; in the others only a witness stands, or storage. */
+/** Returns the top-level domains that contain nodes. The others hold only a witness or storage. */
 export const sitesWithNodes = (sites: SitesSpec): DomainSpec[] =>
   outermost(sites).filter(({ first, end }) => end > first);
 
-/** A domain and those around it, from the inside out. */
+/** Returns a domain and those that enclose it, from the inside out. */
 export function domainsAround(sites: SitesSpec, domain: number): DomainSpec[] {
   const around: DomainSpec[] = [];
   for (let at = domain; at >= 0; at = sites[at]!.within) around.push(sites[at]!);
   return around;
 }
 
-/** Of each node the innermost domain that it is in, by number; −1 = none. */
+/** Returns the index of each node's innermost domain, or −1 if it is in none. */
 export function innermost(sites: SitesSpec, nodes: number): Int32Array {
   const at = new Int32Array(nodes).fill(-1);
   for (const [domain, { first, end }] of sites.entries()) at.fill(domain, first, end);
   return at;
 }
 
-/** Is a node in a domain? */
+/** Returns whether a node is in a domain. */
 export const isIn = ({ first, end }: DomainSpec, node: NodeId): boolean => node >= first && node < end;
 
 interface Placed {
@@ -77,18 +80,18 @@ interface Placed {
   readonly storage?: { readonly domain?: number | undefined } | undefined;
 }
 
-/** Does all the data stand in a domain: the storage that all nodes work on, or, without one, every node? */
+/** Returns whether a domain holds all the data: the shared storage or, without one, every node. */
 export function holdsData({ sites = [], storage }: Placed, nodes: number, domain: number): boolean {
   if (storage) return isWithin(sites, storage.domain, domain);
   const { first, end } = sites[domain]!;
   return end - first === nodes;
 }
 
-/** Is a domain another one, or somewhere in it? */
+/** Returns whether `inner` is the domain `outer` or is nested in it. */
 export const isWithin = (sites: SitesSpec, inner = -1, outer: number): boolean =>
   domainsAround(sites, inner).includes(sites[outer]!);
 
-/** Of each node its zone, by number from 0 on; those that are in none are together. */
+/** Returns each node's zone index, counted from 0. Nodes outside all zones share one index. */
 export function zonesOf(sites: SitesSpec = [], nodes: number): Int32Array {
   const zoneOf = new Int32Array(nodes).fill(-1);
   for (const [zone, { kind, first, end }] of sites.entries()) if (kind === "zone") zoneOf.fill(zone, first, end);

@@ -1,26 +1,26 @@
 import { atLeast, type Logic } from "../../kernel/decisionDiagram/logic.js";
 
-/** One thing that a service depends on: so many of these services, by number. */
+/** One dependency of a service, on k of the services with these indices. */
 export interface Dependency {
   readonly of: readonly number[];
-  /** So many of them must be up. */
+  /** The number of them that must be up. */
   readonly need: number;
   /**
-   * Hard: without it the service is down. Soft: it goes on with less, but for outages that take it down all the same (a storm of
-   * retries, threads that wait for an answer), each with this probability.
+   * Without a hard dependency the service is down. Without a soft one it is degraded, but each outage takes it down
+   * anyway with probability `takesDown` (through a retry storm or blocked threads).
    */
   readonly hard: boolean;
   readonly takesDown: number;
 }
 
-/** Services and what each depends on; none on itself, however many are between. */
+/** The services of a stack and the dependencies of each. The graph has no cycles. */
 export interface Dependencies {
   readonly services: readonly (readonly Dependency[])[];
-  /** Those that users see: end to end is up when all of them are. */
+  /** The user-facing services. The stack is up end to end when all of them are. */
   readonly seen: readonly number[];
 }
 
-/** All services, each before those that it depends on, and those together that belong together. */
+/** Returns all services in topological order, each before its dependencies, with related services adjacent. */
 export function fromTheTop({ services, seen }: Dependencies): number[] {
   const done = new Set<number>();
   const visit = (service: number): void => {
@@ -32,21 +32,22 @@ export function fromTheTop({ services, seen }: Dependencies): number[] {
   return [...done].reverse();
 }
 
-/** What is said of one service, or of all that users see: it is down; it is down or does less than it should. */
+/** The condition of one service or of all user-facing ones: `down`, and `short` for down or degraded. */
 export interface Standing<T> {
   readonly down: T;
   readonly short: T;
 }
 
-/** What is so of each service by itself, and whether the present outage of a soft dependency takes its dependent down. */
+/** Each service's own condition, and whether the current outage of a soft dependency takes its dependent down. */
 export interface Grounds<T> {
   own(service: number): Standing<T>;
   storm(service: number, dependency: number): T;
 }
 
 /**
- * How each service stands, given how each stands by itself: with what it depends on, and what that depends on. This says what a
- * dependency means; whether of one moment or of all, the logic decides.
+ * Returns the condition of each service including its transitive dependencies, given each one's own condition. This
+ * defines what a dependency means. The Boolean algebra determines whether it is evaluated for one state or for all
+ * states.
  */
 export function standings<T>({ services, seen }: Dependencies, logic: Logic<T>, grounds: Grounds<T>): Standing<T>[] {
   const found = new Array<Standing<T> | undefined>(services.length);
@@ -76,12 +77,12 @@ export function standings<T>({ services, seen }: Dependencies, logic: Logic<T>, 
     found[service] = so;
     return so;
   };
-  // What belongs together is asked one after another when it is asked from the top; a diagram stays small by that.
+  // Evaluating from the top visits related services consecutively, which keeps a decision diagram small.
   for (const service of seen) stands(service);
   return services.map((_, service) => stands(service));
 }
 
-/** The same for what users see. */
+/** Returns the combined condition of the user-facing services. */
 export function endToEnd<T>({ seen }: Dependencies, logic: Logic<T>, services: readonly Standing<T>[]): Standing<T> {
   const any = (of: (standing: Standing<T>) => T) =>
     seen.map((s) => of(services[s]!)).reduce((a, b) => logic.either(a, b));

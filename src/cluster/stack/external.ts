@@ -6,8 +6,8 @@ import { layOut } from "../../kernel/world.js";
 const [FAILS, MENDED] = [0, 1];
 
 /**
- * A service that others run, of which no more is known than the share of time it is down and how long an outage lasts. It fails at
- * random: with outages of mean r and unavailability u every r(1 − u)/u on average.
+ * Builds the model of a third-party service, of which only the unavailability and the outage duration are known. It
+ * fails at random: with mean outage r and unavailability u, the mean time to failure is r(1 − u)/u.
  */
 export function externalModel(unavailability: number, outage: Law): Model {
   const layout = layOut([{ name: "external", size: 1, fields: { down: "value" } }]);

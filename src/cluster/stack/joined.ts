@@ -1,16 +1,16 @@
 import type { Kind, Model } from "../../kernel/model.js";
 import { type Layout, layOut, withGroup } from "../../kernel/world.js";
 
-/** Where the model of a service is in that of the stack. */
+/** Where a service's model is located within the model of the stack. */
 export interface Place {
   readonly model: Model;
-  /** The service, by number. */
+  /** The index of the service. */
   readonly of: number;
-  /** Its first cell, activity and choice in the whole. */
+  /** The index of its first cell (`at`), activity and choice in the stack's model. */
   readonly at: number;
   readonly firstActivity: number;
   readonly firstChoice: number;
-  /** The level that says whether it does less than it should; −1 = it has none. */
+  /** The index of its "degraded" reward, or −1 if it has none. */
   readonly degraded: number;
 }
 
@@ -22,8 +22,8 @@ interface Joined {
 }
 
 /**
- * The layouts, activities and choices of several models one after another, within one whole, and a group of its own behind them. Each
- * draws from streams that are named by the number of its service.
+ * Concatenates the layouts, activities and choices of several models under one root group, and appends one extra group.
+ * Each model's random streams are prefixed with the index of its service.
  */
 export function joined(models: readonly (Model | null)[], own: Parameters<typeof withGroup>[1]): Joined {
   const layout = { groups: [...layOut([{ name: "stack", size: 1, fields: {} }]).groups], size: 0 };
@@ -45,7 +45,7 @@ export function joined(models: readonly (Model | null)[], own: Parameters<typeof
   return { layout: withGroup(layout, own), activities, choices, places };
 }
 
-/** The groups of a layout as they are behind another one, inside the same whole. */
+/** Returns the groups of `second`, offset to follow those of `first` under the same root. */
 function behind(first: Layout, second: Layout, name: string): Layout["groups"] {
   const before = first.groups.length;
   return second.groups.map((group) => ({

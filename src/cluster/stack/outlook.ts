@@ -1,10 +1,10 @@
 import type { Dependencies } from "./dependencies.js";
 
-/** How a service stands, from best to worst: SHORT is up, and does less than it should. */
+/** The state of a service, from best to worst. `DEGRADED` means up, but doing less than it should. */
 export const Own = { UP: 0, SHORT: 1, DOWN: 2 } as const;
 const { UP, SHORT, DOWN } = Own;
 
-/** A service, or one of its dependencies: it stands by how many of those below it are down, or not up. */
+/** A service or one of its dependencies. Its state depends on how many of its children are down or not up. */
 class Gate {
   stands: number = UP;
   down = 0;
@@ -12,8 +12,8 @@ class Gate {
   readonly above: Gate[] = [];
 
   /**
-   * @param spare so many of those below it can do without.
-   * @param worst how it stands without more: SHORT for a soft dependency while no storm harms.
+   * @param spare how many of its children it can do without.
+   * @param worst its state if more are down: `DEGRADED` for a soft dependency whose outage is not cascading.
    */
   constructor(
     readonly spare = 0,
@@ -21,7 +21,7 @@ class Gate {
     public worst: number = DOWN,
   ) {}
 
-  /** One of those below stands otherwise. */
+  /** Updates the counts after a child has changed state. */
   count(was: number, is: number): void {
     this.down += (is === DOWN ? 1 : 0) - (was === DOWN ? 1 : 0);
     this.short += (is === UP ? 0 : 1) - (was === UP ? 0 : 1);
@@ -34,11 +34,11 @@ class Gate {
 }
 
 /**
- * What services that stand so by themselves come to together: `standings` of one moment after another. A change is passed up only as
- * far as it makes a difference.
+ * Evaluates the state of a stack from the services' own states, like `propagateServiceHealth` but incrementally. A
+ * change propagates upward only as far as it has an effect.
  */
 export class Outlook {
-  /** How often a service or a storm has turned: while this stays, all stays. */
+  /** Counts changes of services and cascades. While it is unchanged, so are all results. */
   turns = 0;
   private readonly own: Int32Array;
   private readonly services: readonly Gate[];
@@ -61,7 +61,7 @@ export class Outlook {
     for (const service of seen) this.services[service]!.above.push(this.users);
   }
 
-  /** From now on it tells of services that stand so by themselves, given which storms harm. */
+  /** Updates the evaluation, given each service's own state and which soft-dependency outages are cascading. */
   see(own: Int32Array, harms: Int32Array): void {
     const known = this.own;
     for (let service = 0; service < own.length; service++)
@@ -75,7 +75,7 @@ export class Outlook {
     }
   }
 
-  /** How what users see stands. */
+  /** The state of the user-facing services. */
   get whole(): number {
     return this.users.stands;
   }
@@ -84,17 +84,17 @@ export class Outlook {
     return this.services[service]!.stands === DOWN;
   }
 
-  /** Is the dependency that a storm is about gone? */
+  /** Returns whether the soft dependency with this cascade index is down. */
   isGone(storm: number): boolean {
     return this.storms[storm]!.stands !== UP;
   }
 
-  /** Would a service be down if it were well by itself? */
+  /** Returns whether a service would be down even if it were healthy itself. */
   isDownByOthers(service: number): boolean {
     return this.services[service]!.down > (this.own[service] === DOWN ? 1 : 0);
   }
 
-  /** Is what users see down, and would not be if this service were well by itself? */
+  /** Returns whether the stack is down end to end, but would not be if this service were healthy itself. */
   isToBlame(service: number): boolean {
     if (this.own[service] !== DOWN || this.whole !== DOWN || this.isDownByOthers(service)) return false;
     this.put(service, SHORT);

@@ -1,19 +1,19 @@
 import type { Place } from "./joined.js";
 
-/** A failure domain as a service has it: the service, and the number of the domain in its cluster. */
+/** Identifies a failure domain by a service and the domain's index in that service's cluster. */
 export interface DomainOfService {
   readonly service: number;
   readonly domain: number;
 }
 
-/** The clock of a domain that several services are in, by the numbers of the whole. */
+/** The failure clock of a domain that several services share, with indices in the stack's model. */
 export interface SharedClock {
   readonly activity: number;
   readonly subject: number;
   readonly of: DomainOfService;
 }
 
-/** An activity of a part, by its own numbers. */
+/** An activity of a submodel, with the submodel's own indices. */
 interface Follower {
   readonly part: number;
   readonly activity: number;
@@ -24,14 +24,14 @@ const STRIKES = "domainFails";
 const CLOCKS = [STRIKES, "domainMended"];
 
 /**
- * Failure domains that several services have in common: of each only the clocks of the first service run, and what they strike, or bring
- * back, they do in all.
+ * Failure domains that several services share. Only the first service's clocks run for each domain, and its failures
+ * and recoveries apply to all of the services.
  */
 export class SharedDomains {
   private readonly followers = new Map<number, readonly Follower[]>();
   private readonly silent = new Set<number>();
 
-  /** @param shared each domain that two services or more are in. */
+  /** @param shared the domains that contain two or more services. */
   constructor(
     private readonly shared: readonly (readonly DomainOfService[])[],
     places: readonly Place[],
@@ -49,7 +49,7 @@ export class SharedDomains {
     }
   }
 
-  /** The clock of each domain that runs: it strikes in all services that are in it. */
+  /** Returns the running failure clock of each shared domain, which affects all services in it. */
   clocks(places: readonly Place[]): SharedClock[] {
     return this.shared.map(([of]) => {
       const { model, firstActivity } = places.find((place) => place.of === of!.service)!;
@@ -58,12 +58,12 @@ export class SharedDomains {
     });
   }
 
-  /** Does this clock run? */
+  /** Returns whether this clock runs, rather than following another service's. */
   runs(part: number, activity: number, subject: number): boolean {
     return this.silent.size === 0 || !this.silent.has(keyOf({ part, activity, subject }));
   }
 
-  /** What happens in other services because this happens in one. */
+  /** Returns the activities that fire in other services when this one fires. */
   following(part: number, activity: number, subject: number): readonly Follower[] {
     return this.silent.size === 0 ? NOBODY : (this.followers.get(keyOf({ part, activity, subject })) ?? NOBODY);
   }
@@ -71,7 +71,7 @@ export class SharedDomains {
 
 const NOBODY: readonly Follower[] = [];
 
-/** More than any model has activities, or members. */
+/** Larger than any model's number of activities or group members. */
 const MOST = 65_536;
 
 const keyOf = ({ part, activity, subject }: Follower): number => (part * MOST + activity) * MOST + subject;

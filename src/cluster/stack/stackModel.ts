@@ -11,32 +11,38 @@ import { Storms } from "./storms.js";
 
 interface StackWorld extends World {
   readonly parts: readonly World[];
-  /** Of each service how it stands by itself (`Own`), as seen when something last happened in it. */
+  /** Each service's own `ServiceHealthState`, as of its last activity. */
   readonly own: Int32Array;
-  /** Of each soft dependency whose outages may take its service down: is it gone, and does this outage do so? */
+  /**
+   * For each soft dependency that may cascade: whether it is down, and whether this outage takes its dependent down.
+   */
   readonly gone: Int32Array;
   readonly harms: Int32Array;
 }
 
-/** The level that says whether a service is down, with what it depends on. */
+/** Returns the name of the reward for a service being down, including through its dependencies. */
 export const serviceLevel = (service: number): string => `service:${service}`;
-/** The figure that says how often it goes down, with what it depends on. */
+/** Returns the name of the metric for how often a service goes down, including through its dependencies. */
 export const serviceOutages = (service: number): string => `outages:${service}`;
-/** Those that say whether it is down by itself, or up and does less than it should. */
+/** Returns the names of the rewards for a service itself being down, and for it being up but degraded. */
 export const ownLevels = (service: number): readonly [string, string] => [`own:${service}`, `ownShort:${service}`];
 
-/** Where services share sites: what users would be spared if it never failed by itself, and whether it would be down all the same. */
+/**
+ * Returns the names of two rewards for services that share sites: the downtime that users would be spared if this
+ * service never failed itself, and whether it would be down regardless.
+ */
 export const perfectLevels = (service: number): readonly [string, string] => [`spares:${service}`, `others:${service}`];
 
-/** A model of services, and the clocks of the failure domains that several of them are in. */
+/** The model of a stack of services, with the clocks of their shared failure domains. */
 export interface StackModel extends Model<StackWorld> {
   readonly sharedClocks: readonly SharedClock[];
 }
 
 /**
- * The models of services in one world, each as it would be alone, and what users see of them. A service of which nothing fails by
- * itself has no model. `sharing`: failure domains that several of them are in. `ofEach`: it has levels of each service too, which
- * every activity pays for.
+ * Combines the models of several services into one world, each behaving as it would alone, and measures what users see.
+ * A service that never fails by itself has no model.
+ * @param sharing the failure domains that several services share.
+ * @param perService whether to add rewards for each service, which slows down every activity.
  */
 export function stackModel(
   models: readonly (Model | null)[],
@@ -78,7 +84,7 @@ export function stackModel(
     measuredAt = outlook.turns;
   }
 
-  /** Only what just happened in a service can change how it stands by itself. */
+  /** Updates a service's own state, which only its own activities can change. */
   function note(world: StackWorld, p: number): void {
     const { model, degraded, of } = places[p]!;
     const levels = measured[p]!;
@@ -91,7 +97,7 @@ export function stackModel(
     note(world, p);
   }
 
-  /** Once everything that follows at once has happened, it is seen which dependencies are gone. */
+  /** Schedules a check for failed dependencies, to run after all immediate consequences. */
   function lookLater(declare: Declare): void {
     if (storms.count === 0) return;
     declare.cancel(settled, 0);
@@ -146,7 +152,10 @@ export function stackModel(
 
 const STANDING = "standing";
 
-/** How each service stands by itself: it follows from its own state, so no two worlds differ in it alone. */
+/**
+ * Defines the group that holds each service's own state. It is derived from the service's world, so no two worlds
+ * differ only in it.
+ */
 const standingsOf = ({ services }: Dependencies): Parameters<typeof withGroup>[1] => ({
   name: STANDING,
   size: services.length,
@@ -154,11 +163,14 @@ const standingsOf = ({ services }: Dependencies): Parameters<typeof withGroup>[1
   fields: { own: "label" },
 });
 
-/** What a part declares, under the numbers that its activities have in the whole. Only the marks that classify an incident are passed on. */
+/**
+ * Forwards a submodel's declarations, translating its indices to those of the stack. Only the marks that classify an
+ * incident are passed on.
+ */
 class Part implements Declare {
   private to: Declare | undefined;
 
-  /** @param runs does this clock run, or does it follow that of another part? */
+  /** @param isRunning whether a clock runs, rather than following that of another submodel. */
   constructor(
     readonly place: Place,
     private readonly runs: (activity: number, subject: number) => boolean,

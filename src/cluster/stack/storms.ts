@@ -9,14 +9,17 @@ interface Weather {
 
 const GROUP = "storm";
 
-/** Soft dependencies whose outages may take the service down all the same: for each outage that is decided once, when it begins. */
+/**
+ * Soft dependencies whose outages may take the dependent service down anyway. This is drawn once per outage, when it
+ * begins.
+ */
 export class Storms {
   readonly plan: Parameters<typeof withGroup>[1];
   private readonly all: readonly Dependency[];
 
   constructor({ services }: Dependencies) {
     this.all = services.flat().filter(({ takesDown }) => takesDown > 0);
-    // No two are alike: each is about a service of its own.
+    // No two are equivalent, since each concerns a different service.
     const classes = this.all.map((_, storm) => storm);
     this.plan = { name: GROUP, size: this.all.length, classes, fields: { gone: "value", harms: "value" } };
   }
@@ -30,8 +33,8 @@ export class Storms {
   }
 
   /**
-   * Sees what is gone and what is back. One storm may take down what another service depends on, so it looks again until nothing
-   * turns any more.
+   * Records which dependencies are down or back. One cascade may take down another service's dependency, so it repeats
+   * until nothing changes.
    */
   turn(
     { own, gone, harms }: Weather & { readonly own: Int32Array },

@@ -19,7 +19,7 @@ import {
 const STORAGE = PHASES.indexOf("storage");
 const { DECLARING, PROVISIONING, RESTORING: RESTORING_SERVER } = Role;
 
-/** Lost data is being restored, or there is nowhere to restore it to; 0 = it is there. */
+/** The states of lost data: being restored, or with nowhere to restore it to. 0 means that the data is intact. */
 const RESTORING = 1;
 const NOWHERE = 2;
 
@@ -29,18 +29,18 @@ interface Storage extends ClusterBench, Units {
   readonly headFails: Activity;
   readonly headMended: Activity;
   readonly restored: Activity;
-  /** One cell each: the head is down, the data is lost, its domain is down. */
+  /** Single cells: whether the storage head is down, the data is lost, and its failure domain is down. */
   readonly headDown: Int32Array;
   readonly dataLost: Int32Array;
   readonly dark: Int32Array;
-  /** One cell: the origin that keeps the data out of reach, the first where there are several; only read while it is. */
+  /** A single cell: the origin that first made the data unavailable. It is read only while the data is unavailable. */
   readonly why: Int32Array;
 }
 
 /**
- * Storage that all nodes work on. Units are lost and rebuilt; with more lost at once than it survives, or the last redundant copy
- * unreadable, the data is lost and comes back from the backup. While it is lost, fewer units than a write needs are within reach, or
- * what is in front of it or around it is down, no node can serve.
+ * Storage that all nodes share. Units fail and are rebuilt. If more fail at once than it tolerates, or the last
+ * redundant copy is unreadable, the data is lost and restored from the backup. No node can serve while the data is
+ * lost, too few units are reachable for a write, or the storage head or its failure domain is down.
  */
 export const storage: ClusterPart = {
   name: "storage",
@@ -165,7 +165,7 @@ function begin(own: Storage): void {
   if (own.spec.head) own.headFails.start(0, own.spec.head.life);
 }
 
-/** One of the things that keep the data out of reach begins, or is over; `why` is what brought it about. */
+/** Sets or clears one of the conditions that make the data unavailable. `cause` is its origin. */
 function turn(own: Storage, cell: Int32Array, value: 0 | 1, why = own.origin): void {
   turns(
     own,
@@ -176,7 +176,7 @@ function turn(own: Storage, cell: Int32Array, value: 0 | 1, why = own.origin): v
   );
 }
 
-/** Something happens to the storage; while the data is out of reach the work stands still. */
+/** Applies a change to the storage, and halts the work while the data is unavailable. */
 function turns(own: Storage, happens: () => void, why = own.origin): void {
   const before = isOut(own);
   happens();
@@ -187,13 +187,13 @@ function turns(own: Storage, happens: () => void, why = own.origin): void {
   else resume(own);
 }
 
-/** Is the server lost for good, and its data with it, until the last backup is restored on another one? */
+/** Returns whether the server and its data are permanently lost, pending a restore of the backup on another server. */
 const isRebuilt = ({ nodes: { count } }: Storage): boolean =>
   count[DECLARING]! + count[PROVISIONING]! + count[RESTORING_SERVER]! > 0;
 
 const isOut = (own: Storage): boolean => own.headDown[0]! + own.dataLost[0]! + own.dark[0]! > 0 || isShort(own);
 
-/** Nothing is left to rebuild from: the units are replaced, and the backup is read back. */
+/** Handles a loss with nothing left to rebuild from: the units are replaced and the backup is restored. */
 function dataGone(own: Storage): void {
   loseData(own, 0, "storage", own.origin);
   abandonUnits(own);
@@ -205,14 +205,14 @@ function restore({ dataLost, restored, spec }: Storage): void {
   restored.start(0, spec.restore);
 }
 
-/** The data is lost with the domain around it, and there is nowhere to restore it to until that is back. */
+/** Handles the destruction of the storage's failure domain. The data cannot be restored until the domain is back. */
 function destroyed(own: Storage): void {
   abandonUnits(own);
   own.restored.cancel(0);
   own.dataLost[0] = NOWHERE;
 }
 
-/** While the data is out of reach, that is why nothing is served, whatever else is wrong. */
+/** Attributes all downtime to the storage while the data is unavailable, whatever else has failed. */
 function attribute(own: Storage, seconds: number, sums: Float64Array, from: number): true | undefined {
   if (!isOut(own)) return undefined;
   sums[from + STORAGE]! += seconds;

@@ -8,28 +8,37 @@ import type { Law } from "../../kernel/distributions/law.js";
 import { section } from "../section.js";
 import { domainNamed, domainNames } from "../site/sitesSection.js";
 
-/** What keeps the data that all nodes work on. */
+/** The storage that holds the data shared by all nodes. */
 export interface StorageSpec {
   readonly kind: StorageKind;
-  /** Disks, bricks or daemons that hold the data together, as many of which may be lost at once without losing it. */
+  /**
+   * The number of disks, bricks or daemons that hold the data, and how many of them can be lost at once without data
+   * loss.
+   */
   readonly units: number;
   readonly survives: number;
   readonly life: Law;
-  /** From the loss of a unit to its copy being whole again. */
+  /** The time from the loss of a unit until its copy is rebuilt. */
   readonly rebuild: Law;
-  /** Rebuilds that run at once; +Infinity = all. */
+  /** The number of concurrent rebuilds; +Infinity means unlimited. */
   readonly rebuilds: number;
-  /** Probability that the last redundant copy cannot be read in full when it is needed, in [0, 1]. */
+  /** The probability that the last redundant copy cannot be read in full when it is needed, in [0, 1]. */
   readonly unreadable: number;
-  /** From the loss of data to what the last backup held being back. */
+  /** The time from data loss until the latest backup is restored. */
   readonly restore: Law;
-  /** What is in front of the units fails, and the data is out of reach, not lost; absent = it never does. */
+  /**
+   * Failures of the controller or server in front of the units, which make the data unavailable but do not lose it. If
+   * absent, it never fails.
+   */
   readonly head?: { readonly life: Law; readonly repair: Law } | undefined;
-  /** How units are out of reach for a while with their copy; absent = they never are. */
+  /** Temporary outages of units, which keep their data. If absent, there are none. */
   readonly down?: { readonly every: Law; readonly lasts: Law; readonly out?: Law | undefined } | undefined;
-  /** Units within reach below which nothing is written, and the data is unavailable, not lost; absent = as many as are read from. */
+  /**
+   * The number of reachable units that a write needs. With fewer, the data is unavailable but not lost. Defaults to the
+   * number needed for a read.
+   */
   readonly minimum?: number | undefined;
-  /** The failure domain that it stands in, by number; absent = none. */
+  /** The index of the failure domain that holds the storage, if any. */
   readonly domain?: number | undefined;
 }
 
@@ -79,7 +88,7 @@ type Document = {
 
 type Whole = { readonly storage?: StorageSpec | undefined };
 
-/** `storage:` of a scenario. */
+/** The `storage:` section of a scenario. */
 export const storage = section({
   schema,
   reads: ["sites"],
@@ -115,7 +124,7 @@ export const storage = section({
 
 type Size = Pick<StorageSpec, "units" | "survives">;
 
-/** How many units there are, and how many of them may be lost: as is usual, but of fewer units never all. */
+/** Resolves the number of units and how many may be lost. The latter defaults to the preset, but never to all units. */
 function sizeOf(written: Written, defaults: Defaults): Size {
   const count = (field: "units" | "survives") => defaults.count(`storage.${field}`, `storage.${written.kind}.${field}`);
   const units = written.units ?? count("units");
@@ -133,8 +142,9 @@ function minimumFindings(minimum: number | undefined, units: number, survives: n
 }
 
 /**
- * How many units a write needs: as said; where units may be down, as many as the data is read from, and one more in storage that
- * wants every write twice (Ceph: min_size is k + 1 of k + m, 2 of 3 copies), if there is one to lose.
+ * Resolves how many units a write needs. If unspecified and units can be down, it is the number needed for a read, plus
+ * one for storage that requires redundant writes and can spare a unit (Ceph: min_size is k + 1 of k + m, or 2 of 3
+ * copies).
  */
 function minimumOf(
   { kind, down, minimum }: Written,

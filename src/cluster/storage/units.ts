@@ -2,32 +2,41 @@ import type { Activity, Choice } from "../../kernel/assembly/part.js";
 import type { Work } from "../work/work.js";
 import type { StorageSpec } from "./storageSection.js";
 
-/** What a unit is: gone, its copy is lost; down, it is only out of reach; out, it is so for too long, and its copy is made anew. */
+/**
+ * The state of a storage unit. `LOST`: its copy is gone. `DOWN`: it is only unreachable. `OUT`: it has been unreachable
+ * for too long, and its copy is being rebuilt.
+ */
 export const Unit = { WHOLE: 0, GONE: 1, DOWN: 2, OUT: 3 } as const;
 const { WHOLE, GONE, DOWN, OUT } = Unit;
 
-/** Disks, bricks or daemons that hold the data together, and the copies that are made of those that are lost. */
+/** The disks, bricks or daemons that hold the data, and the rebuilds of lost ones. */
 export interface Units {
   readonly spec: StorageSpec;
   readonly work: Work;
   readonly unitFails: Activity;
   readonly unitRebuilt: Activity;
-  /** A unit goes down, is back, or is given up; absent where none is ever down. */
+  /** The activities by which a unit goes down, returns or is marked out. Absent if units never go down. */
   readonly absence?: { readonly begins: Activity; readonly ends: Activity; readonly tooLong: Activity } | undefined;
   readonly readable: Choice;
-  /** Of each unit: what it is (`Unit`); its place among those that wait to be rebuilt. */
+  /** Per unit: its `StorageUnitState`, and its position in the rebuild queue. */
   readonly lost: Int32Array;
   readonly turn: Int32Array;
-  /** One cell each: rebuilds that run, units that wait; units that are not whole, and of these the ones that are gone. */
+  /**
+   * Single cells: the running rebuilds, the units waiting for one, the units that are not healthy, and how many of
+   * those are lost.
+   */
   readonly rebuilding: Int32Array;
   readonly waiting: Int32Array;
   readonly missing: Int32Array;
   readonly gone: Int32Array;
-  /** 1 = rebuilds stand still. */
+  /** 1 if rebuilds are paused. */
   readonly stalled: Int32Array;
 }
 
-/** The only place that says what a unit is: of hundreds nobody counts anew after each activity how many are so. */
+/**
+ * Sets a unit's state. All changes go through here, so that hundreds of units need not be recounted after each
+ * activity.
+ */
 function become({ lost, missing, gone }: Units, unit: number, what: number): void {
   const was = lost[unit]!;
   missing[0]! += +(what !== WHOLE) - +(was !== WHOLE);
@@ -39,13 +48,16 @@ export function renewUnits(own: Units): void {
   for (let unit = 0; unit < own.spec.units; unit++) live(own, unit);
 }
 
-/** The whole copy of a unit, on what is new. */
+/** Starts the failure clocks of a new, healthy unit. */
 function live({ spec, unitFails, absence }: Units, unit: number): void {
   unitFails.start(unit, spec.life);
   absence?.begins.start(unit, spec.down!.every);
 }
 
-/** A unit is lost. True: with it the data is, as too many are, or the last redundant copy cannot be read. */
+/**
+ * Fails a unit. Returns true if the data is lost with it, because too many units are lost or the last redundant copy is
+ * unreadable.
+ */
 export function unitFailed(own: Units, unit: number): boolean {
   const { spec, readable, absence } = own;
   become(own, unit, GONE);
@@ -58,7 +70,7 @@ export function unitFailed(own: Units, unit: number): boolean {
   return false;
 }
 
-/** Units are rebuilt in the order in which they were lost, as many at once as there are rebuilds. */
+/** Starts or queues a unit's rebuild. Units are rebuilt in order of loss, up to the limit on concurrent rebuilds. */
 function rebuild({ spec, turn, work, rebuilding, waiting, unitRebuilt }: Units, unit: number): void {
   if (rebuilding[0]! < spec.rebuilds) {
     rebuilding[0]!++;
@@ -78,7 +90,7 @@ export function unitRebuilt(own: Units, unit: number): void {
   pace(own);
 }
 
-/** A rebuild is over, and the unit that has waited longest is next. */
+/** Frees a rebuild slot and gives it to the longest-waiting unit. */
 function rebuildNext(own: Units): void {
   const { turn, rebuilding, waiting } = own;
   rebuilding[0]!--;
@@ -91,7 +103,7 @@ function rebuildNext(own: Units): void {
   rebuild(own, first);
 }
 
-/** A unit is out of reach: its copy is still there, and nothing is rebuilt until that has lasted too long. */
+/** Makes a unit unreachable. Its copy remains, and nothing is rebuilt until the outage has lasted too long. */
 export function unitDown(own: Units, unit: number): void {
   const { unitFails, absence, spec } = own;
   const { lasts, out } = spec.down!;
@@ -108,7 +120,7 @@ export function unitOut(own: Units, unit: number): void {
   pace(own);
 }
 
-/** It is back with its copy; the one that was being made in its place is not needed any more. */
+/** Brings a unit back with its copy, and cancels any rebuild of it. */
 export function unitBack(own: Units, unit: number): void {
   const { lost, turn, waiting, unitFails, absence, spec } = own;
   const was = lost[unit];
@@ -126,7 +138,7 @@ export function unitBack(own: Units, unit: number): void {
   pace(own);
 }
 
-/** A copy is made from those within reach: while these are too few to read from, rebuilds stand still. */
+/** Pauses rebuilds while too few units are reachable to read from, and resumes them afterwards. */
 function pace({ spec, lost, turn, missing, stalled, unitRebuilt, absence }: Units): void {
   const isStill = missing[0]! > spec.survives;
   if (!absence || !(isStill || stalled[0] === 1)) return;
@@ -135,7 +147,7 @@ function pace({ spec, lost, turn, missing, stalled, unitRebuilt, absence }: Unit
     if ((lost[unit] === GONE || lost[unit] === OUT) && turn[unit] === 0) unitRebuilt.scale(unit, isStill ? 0 : 1);
 }
 
-/** Every unit is given up, whatever it was. */
+/** Discards every unit, whatever its state. */
 export function abandonUnits(own: Units): void {
   const { spec, lost, turn, rebuilding, waiting, missing, gone, stalled, unitFails, unitRebuilt, absence } = own;
   for (let unit = 0; unit < spec.units; unit++) {
@@ -148,6 +160,6 @@ export function abandonUnits(own: Units): void {
   for (const cell of [rebuilding, waiting, missing, gone, stalled]) cell[0] = 0;
 }
 
-/** Are fewer units within reach than a write needs? The data is still there. */
+/** Returns whether fewer units are reachable than a write needs. The data is still intact. */
 export const isShort = ({ spec, missing }: Pick<Units, "spec" | "missing">): boolean =>
   spec.minimum !== undefined && spec.units - missing[0]! < spec.minimum;

@@ -12,8 +12,8 @@ import { nodeName, type Told } from "./storyWords.js";
 type OfMembership = NonNullable<ClusterWorld["membership"]>;
 
 /**
- * The decision tree that each group of nodes goes through when it finds itself changed: can the servers communicate? Yes:
- * stable. No: has the group quorum? Then it goes on, else it stops.
+ * Traces the decision that each group of nodes makes when its membership changes. If all servers can communicate, the
+ * cluster is stable. Otherwise a group continues if it has quorum, and stops if not.
  */
 export class DecisionTeller {
   private readonly group: Int32Array;
@@ -21,7 +21,7 @@ export class DecisionTeller {
   private readonly watch: Int32Array;
   private readonly partitionOn: Int32Array;
   private split = 0;
-  /** Whether the platform had a cut to detect. */
+  /** Whether there was a network cut that the platform had not yet detected. */
   private wasUndetected = false;
 
   constructor(private readonly cluster: Cluster) {
@@ -59,7 +59,7 @@ export class DecisionTeller {
     return isolation !== null && !isDetected(isolation);
   }
 
-  /** The platform detects a cut, or passes the point of no return before it does. */
+  /** Reports that the platform detected a cut, or passed the point of no return before detecting it. */
   private platformActs(membership: OfMembership): Told[] {
     if (!this.wasUndetected) return [];
     const subject = this.cluster.membership!.plan.handling!.platform;
@@ -68,7 +68,7 @@ export class DecisionTeller {
       : [{ what: "declared", subject, detail: "detects the network fault" }];
   }
 
-  /** Living nodes that are taken for dead, and those that are heard again. */
+  /** Reports live nodes that are suspected to be dead, and those that are heard again. */
   private suspicions({ watch }: OfMembership): Told[] {
     return [...watch.entries()].flatMap(([node, state]): Told[] => {
       const subject = nodeName(node);
@@ -81,7 +81,7 @@ export class DecisionTeller {
     });
   }
 
-  /** Partitions of the network's own that came or went; what an experiment does is told by it. */
+  /** Reports the network's own partitions that began or ended. The drill tracer reports injected ones. */
   private partitions({ partitionOn, sides }: OfMembership): Told[] {
     const { partitions, struck } = this.cluster.membership!;
     return partitions.flatMap((kind, p): Told[] => {
@@ -100,7 +100,7 @@ export class DecisionTeller {
     return [{ what: "votes", subject: nodeName(node), detail }];
   }
 
-  /** Of each group in which somebody works: what the dead would decide nobody does. */
+  /** Reports the decision of each group that has a working node. */
   private decisions({ nodes: { role } }: ClusterWorld, membership: OfMembership): Told[] {
     const { seenGroup, may } = membership;
     const working = seenGroup.filter((_, node) => role[node]! < Role.LOST);
@@ -146,7 +146,7 @@ export class DecisionTeller {
   }
 }
 
-/** What a partition does, in words; `on` gives the nodes of a side. */
+/** Describes the effect of a partition. `nodesOnSide` returns the nodes of one side. */
 function divides(kind: PartitionKind, on: (side: number) => number[]): string {
   if (kind === "ring") return "every node reaches its neighbours on a ring, a majority, and no two the same";
   if (kind === "one-way") return `${named(on(2))} cannot hear ${named(on(1))}, which can hear them`;
@@ -154,7 +154,7 @@ function divides(kind: PartitionKind, on: (side: number) => number[]): string {
   return `${named(on(1))} and ${named(on(2))} cannot reach one another${between}`;
 }
 
-/** node-1 to node-3, node-5. */
+/** Formats nodes as "node-1 to node-3, node-5". */
 function named(nodes: readonly number[]): string {
   const runs: number[][] = [];
   for (const node of nodes) {
@@ -167,7 +167,7 @@ function named(nodes: readonly number[]): string {
     .join(", ");
 }
 
-/** Why a group of a Windows failover cluster has quorum or has none, and what counts from now on. */
+/** Explains why a group in a Windows failover cluster has or lacks quorum, and which votes count from now on. */
 function whyDynamic(votes: DynamicVotes, members: readonly number[], holds: boolean): string {
   const { vote, witnessVote, owed } = votes;
   const witness = witnessVote[0]!;

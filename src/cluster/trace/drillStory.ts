@@ -4,14 +4,14 @@ import { type PartitionShape, type StrikeKind, SUSPICION } from "../faultInjecti
 import { Storyteller } from "./story.js";
 import { nodeName, type Told } from "./storyWords.js";
 
-/** What strikes do that take no node down. */
+/** Descriptions of the injected faults that degrade a node without taking it down. */
 const HAMPERS: Readonly<Partial<Record<StrikeKind, string>>> = {
   slow: "becomes slow",
   latency: "answers late",
   loss: "loses requests and heartbeats",
 };
 
-/** What a partition does to those it strikes. */
+/** Descriptions of what each shape of partition does to its targets. */
 const CUT_OFF: Readonly<Record<PartitionShape | "ring", string>> = {
   split: "is on this side of a partition",
   "one-way": "is not heard by the others, which it hears",
@@ -19,7 +19,9 @@ const CUT_OFF: Readonly<Record<PartitionShape | "ring", string>> = {
   ring: "reaches a majority, but not the one others reach",
 };
 
-/** The story of a cluster under experiment: heartbeats heard and missed, strikes that hamper, and strikes that end. */
+/**
+ * Traces a cluster under fault injection, adding heartbeats, degrading faults and cleared faults to the usual events.
+ */
 export class DrillStoryteller {
   private readonly teller: Storyteller;
   private readonly struck: Int32Array;
@@ -34,7 +36,7 @@ export class DrillStoryteller {
     this.struck.set(world.view("struck", "on"));
   }
 
-  /** What came of an activity; where nothing did (`stirs` is false), a heartbeat is told all the same. */
+  /** Returns the events of an activity. A heartbeat is reported even if nothing changed (`changed` is false). */
   after(activity: number, subject: number, world: ClusterWorld, stirs: boolean): Told[] {
     const beat = this.model.activities[activity]!.name === "beat" ? this.beat(subject, world) : [];
     if (!stirs) return beat;
@@ -87,7 +89,7 @@ export class DrillStoryteller {
   }
 }
 
-/** A heartbeat that is heard is worth telling only beside one that is missed. */
+/** The event kind of a received heartbeat, which is worth showing only next to a missed one. */
 export const HEARD = "heartbeat";
 export const MISSED = "missed";
 

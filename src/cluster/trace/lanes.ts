@@ -4,7 +4,7 @@ import { Shot } from "../fencing/fencingSpec.js";
 import { SUSPECTED } from "../network/groups.js";
 import { Role } from "../vocabulary.js";
 
-/** What a node can be seen to do, in the words of a picture. */
+/** The states of a node, as labeled in a timeline. */
 export const NODE_STATES = [
   "serves",
   "one of two writers",
@@ -18,7 +18,7 @@ export const NODE_STATES = [
   "failed",
   "restarts",
 ] as const;
-/** What the network, the quorum and the writers of a service can be. */
+/** The states of the network, the quorum and a service's writers, as labeled in a timeline. */
 export const WHOLE_STATES = ["whole", "divided", "held", "lost", "one at most", "two at once"] as const;
 export type LaneState = (typeof NODE_STATES)[number] | (typeof WHOLE_STATES)[number];
 
@@ -37,7 +37,10 @@ const DOING: Readonly<Record<number, LaneState>> = {
   [Role.RESTARTING]: "restarts",
 };
 
-/** Does a node write what another one writes too? Where every node writes, all do while two of them are apart. */
+/**
+ * Returns whether a node writes the same data as another. If all nodes write, all are rivals while any two are
+ * partitioned.
+ */
 function isRivalled({ hasSpares }: Cluster, { nodes: { role }, membership }: ClusterWorld, node: number): boolean {
   if (!membership || membership.split[0] === 0) return false;
   if (!hasSpares || role[node] === Role.RIVAL) return role[node] === Role.ACTIVE || role[node] === Role.RIVAL;
@@ -47,7 +50,7 @@ function isRivalled({ hasSpares }: Cluster, { nodes: { role }, membership }: Clu
   return role[node] === Role.ACTIVE && next >= 0;
 }
 
-/** What one node is doing; those that are rebuilt have failed. */
+/** Returns the timeline state of a node. A node that is being rebuilt counts as failed. */
 export function nodeState(cluster: Cluster, world: ClusterWorld, node: number): LaneState {
   const { membership: plan, plant } = cluster;
   const { nodes, membership } = world;
@@ -55,12 +58,15 @@ export function nodeState(cluster: Cluster, world: ClusterWorld, node: number): 
   if (role < Role.LOST && membership?.watch[node] === SUSPECTED) return "suspected";
   if (role < Role.LOST && plan?.plan.fencing && world.view("node", "shot")[node] !== Shot.NONE) return "to be fenced";
   if (isRivalled(cluster, world, node)) return "one of two writers";
-  // Where work is placed by the room that is left, a node that works serves.
+  // If pods are placed wherever there is room, every working node counts as serving.
   if (plant.room !== undefined && role === Role.IDLE) return "serves";
   return DOING[role] ?? "failed";
 }
 
-/** What is true of all nodes together, by the name of its lane; nothing where they cannot lose one another. */
+/**
+ * Returns the cluster-wide states, each with the name of its timeline lane. The list is empty if the cluster cannot be
+ * partitioned.
+ */
 export function wholeStates({ membership: plan }: Cluster, { membership, nodes }: ClusterWorld): [string, LaneState][] {
   if (!plan || !membership) return [];
   const working = [...nodes.role.keys()].filter((node) => nodes.role[node]! < Role.LOST);

@@ -5,7 +5,7 @@ import type { NodeWork } from "../maintenance/maintenanceSpec.js";
 import type { WireSpec } from "../network/networkSpec.js";
 import type { DomainFailure } from "../site/sitesSpec.js";
 
-/** Activities whose law is called the same whatever it happens to. */
+/** The names of distributions that do not depend on the activity's subject, by activity. */
 const OF_THE_PLANT: Readonly<Record<string, string>> = {
   unplug: "life of network cards",
   plug: "repair of network cards",
@@ -63,7 +63,7 @@ const OF_THE_PLANT: Readonly<Record<string, string>> = {
   slowFound: "time until a slow node is found",
 };
 
-/** What does not work in a choice: how often, and once. */
+/** For each choice that may fail, the names of its failure probability and of a single failure. */
 const OF_CHOICES: Readonly<Record<string, { readonly share: string; readonly fault: string }>> = {
   coverage: { share: "share of takeovers that fail", fault: "failed takeover" },
   restartHelps: { share: "share of restarts that do not help", fault: "failed restart" },
@@ -78,7 +78,10 @@ type Naming = (cluster: Cluster, law: Law) => string;
 
 const timeBetween: Naming = (cluster, law) => `time between ${plansWith(cluster, ({ every }) => every === law)}`;
 
-/** Those whose law is called after what has it; a law that several faults share after all of them. */
+/**
+ * For each activity, a function that names a distribution after whatever uses it. One that several faults share is
+ * named after all of them.
+ */
 const OF_WHAT_HAS_IT: Readonly<Record<string, Naming>> = {
   fail: (cluster, law) => `life of ${faultNames(cluster, (f) => modeOf(cluster, f)?.life === law)}`,
   swap: (cluster, law) => `replacement of ${faultNames(cluster, (f) => modeOf(cluster, f)?.parts.swap === law)}`,
@@ -104,10 +107,10 @@ const OF_WHAT_HAS_IT: Readonly<Record<string, Naming>> = {
   disruptionMended: (cluster, law) => `mending after ${disruptionsWith(cluster, ({ mended }) => mended === law)}`,
 };
 
-/** All activities that have laws. */
+/** The names of all activities that have distributions. */
 export const ACTIVITIES: readonly string[] = [...Object.keys(OF_WHAT_HAS_IT), ...Object.keys(OF_THE_PLANT)];
 
-/** A parameter of a plant in words: "repair of hardware". */
+/** Returns the name of an activity's distribution as a model parameter, such as "repair of hardware". */
 export const lawName = (cluster: Cluster, activity: string, law: Law): string =>
   OF_WHAT_HAS_IT[activity]?.(cluster, law) ?? OF_THE_PLANT[activity] ?? activity;
 
@@ -123,7 +126,7 @@ function repairName(cluster: Cluster, law: Law): string {
   return `repair of ${after()}`;
 }
 
-/** What strikes, where that is not a node. */
+/** The names of failures of things other than nodes, by activity. */
 const STRIKES: Readonly<Record<string, string>> = {
   unplug: "network card",
   divide: "partition",
@@ -135,7 +138,7 @@ const STRIKES: Readonly<Record<string, string>> = {
   headFails: "storage head",
 };
 
-/** The failure that a clock brings about, in words: "hardware". */
+/** Returns the name of the failure that a clock causes, such as "hardware". */
 export function faultName(cluster: Cluster, activity: string, law: Law): string {
   const { faults, parts } = cluster;
   if (activity === "cut") return wiresWith(cluster, ({ life }) => life === law);
@@ -149,13 +152,13 @@ export function faultName(cluster: Cluster, activity: string, law: Law): string 
 
 const shockName = ({ shocks }: Cluster, law: Law): string => shocks.find(({ every }) => every === law)!.name;
 
-/** The probability that something does not work, in words. */
+/** Returns the name of the probability that a choice fails. */
 export const shareName = (choice: string): string => OF_CHOICES[choice]?.share ?? choice;
 
-/** That it does not work, in words. */
+/** Returns the name of one failure of a choice. */
 export const choiceFault = (choice: string): string => OF_CHOICES[choice]?.fault ?? choice;
 
-/** The faults of which something is true, each once, with their class of nodes where there are several. */
+/** Lists the distinct names of the matching faults, with their node class if there are several classes. */
 function faultNames({ faults, plant }: Cluster, has: (fault: number) => boolean): string {
   const classOf = plant.classes.flatMap(({ name, modes }) => modes.map(() => name));
   const names = faults.flatMap(({ name, mode }, f) => {
@@ -166,26 +169,26 @@ function faultNames({ faults, plant }: Cluster, has: (fault: number) => boolean)
   return [...new Set(names)].join(", ");
 }
 
-/** The planned work of which something is true. */
+/** Lists the names of the matching maintenance plans. */
 const plansWith = ({ plant: { maintenance = [] } }: Cluster, has: (plan: NodeWork) => boolean): string =>
   maintenance
     .filter(has)
     .map(({ origin }) => origin)
     .join(", ");
 
-/** The kinds of the failure domains of which something is true. */
+/** Lists the kinds of the matching failure domains. */
 function domainsWith({ plant: { sites = [] } }: Cluster, has: (fails: DomainFailure) => boolean): string {
   return [...new Set(sites.filter(({ fails }) => fails && has(fails)).map(({ kind }) => kind))].join(", ");
 }
 
-/** The disruptions of which something is true. */
+/** Lists the names of the matching disruptions. */
 const disruptionsWith = ({ plant: { disruptions = [] } }: Cluster, has: (one: DisruptionSpec) => boolean): string =>
   disruptions
     .filter(has)
     .map(({ origin }) => origin)
     .join(", ");
 
-/** What of the network has such laws: links, switches, or both. */
+/** Lists the kinds of matching network elements: links, switches or both. */
 function wiresWith({ membership }: Cluster, has: (spec: WireSpec) => boolean, ofSwitches = "", ofLinks = ""): string {
   const kinds = new Set(membership!.topology.wires.filter(({ spec }) => has(spec)).map(({ kind }) => kind));
   return [...kinds].map((kind) => kind + (kind === "switch" ? ofSwitches : ofLinks)).join(", ");

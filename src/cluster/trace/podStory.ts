@@ -6,7 +6,7 @@ import { nodeName, type Told } from "./storyWords.js";
 
 const { ACTIVE, TAKING, MANUAL, LOST } = Role;
 
-/** Tells what became of the pods that nodes hold, by comparing where each is and what is done with it. */
+/** Traces what happens to pods, by comparing each one's location and state before and after an activity. */
 export class PodTeller {
   private readonly room: number;
   private readonly placeOf: Int32Array;
@@ -46,7 +46,7 @@ export class PodTeller {
 
 export const podName = (slot: number): string => `pod ${slot + 1}`;
 
-/** How many pods serve on a node, in words. */
+/** Describes how many pods are serving on a node. */
 export function podsOn({ plant: { room = 0 } }: Cluster, world: ClusterWorld, node: number): string {
   const states = world.view("place", "state").subarray(node * room, (node + 1) * room);
   const serving = states.filter((state) => state === ACTIVE).length;
@@ -55,7 +55,10 @@ export function podsOn({ plant: { room = 0 } }: Cluster, world: ClusterWorld, no
 
 const placeOf = (world: ClusterWorld, slot: number): number => world.view("place", "slot").indexOf(slot);
 
-/** What stops everything at once, as it comes, is noticed and goes; `one` is the disruption whose activity it is. */
+/**
+ * Returns the events of a service-wide disruption as it begins, is detected and ends. `index` identifies the disruption
+ * whose activity fired.
+ */
 export function disruptionTold({ plant }: Cluster, activity: string, one: number, world: ClusterWorld): Told[] {
   if (!activity.startsWith("disruption")) return [];
   const { origin, mending } = halting(plant)[one]!;

@@ -6,7 +6,10 @@ import { Role } from "../vocabulary.js";
 import { podsOn } from "./podStory.js";
 import { nodeName, type Told } from "./storyWords.js";
 
-/** Every node works, with all its parts, every slot is served and nothing halts them, no partition is there, and nobody is taken for dead or to be switched off. */
+/**
+ * Returns whether every node and component works, every slot is served and not halted, there is no partition, and no
+ * node is suspected or about to be fenced.
+ */
 export function allWell({ nodes, plant, membership }: Cluster, world: ClusterWorld): boolean {
   const { count, failed, slotsIn } = world.nodes;
   if (world.work.halted[0]! > 0) return false;
@@ -36,7 +39,7 @@ const DOING: Readonly<Record<number, string>> = {
   [Role.RESTORING]: "is rebuilt; its backup is restored",
 };
 
-/** What every node is doing, one a line; nodes alike in a row are told together. */
+/** Returns one status line per node. Consecutive nodes with the same status share a line. */
 export function statusOf(cluster: Cluster, world: ClusterWorld): Told[] {
   const told: Told[] = [];
   let from = 0;

@@ -28,8 +28,8 @@ const {
 } = Role;
 
 /**
- * Tells what an activity changed, with the reason, by comparing the world before and after it: handlers say nothing for
- * the sake of a story. `reason` says why a node is declared failed.
+ * Reports what an activity changed and why, by comparing the world before and after it, so that handlers need no
+ * tracing code. `reason` explains why a node is declared down.
  */
 export class Storyteller {
   private readonly cluster: Cluster;
@@ -37,7 +37,7 @@ export class Storyteller {
   private readonly reason: (world: ClusterWorld, node: number) => string;
   private readonly decisions: DecisionTeller;
   private readonly pods: PodTeller;
-  /** How the activity that is told has switched a node off; "" = it has not. */
+  /** How the current activity fenced a node, or "" if it did not. */
   private fencedBy = "";
   private readonly role: Int32Array;
   private readonly slotOf: Int32Array;
@@ -64,7 +64,7 @@ export class Storyteller {
     this.repairTurn = new Int32Array(cluster.nodes);
   }
 
-  /** Remembers the world as it is. */
+  /** Takes a snapshot of the world. */
   before(world: ClusterWorld): void {
     this.decisions.before(world);
     this.pods.before(world);
@@ -77,7 +77,7 @@ export class Storyteller {
     this.period = world.work.period[0]!;
   }
 
-  /** What has changed since. */
+  /** Returns the events that describe what has changed since the snapshot. */
   after(activity: number, subject: number, world: ClusterWorld): Told[] {
     const { name } = this.activities[activity]!;
     const told: Told[] = [
@@ -109,7 +109,7 @@ export class Storyteller {
     return [...told, ...this.crews(world.view("node", "turn")), ...this.demand(world.work)];
   }
 
-  /** With fewer nodes than the busiest hour takes, it matters which hour it is. */
+  /** Reports a change of load period, which matters when fewer nodes serve than the peak needs. */
   private demand({ period }: Work): Told[] {
     if (period[0] === this.period || period[0] === 0) return [];
     const { needed, plant } = this.cluster;
@@ -117,7 +117,7 @@ export class Storyteller {
     return [{ what: "demand", subject: "the service", detail }];
   }
 
-  /** Nodes that begin to wait for a repair crew, and nodes whose turn has come. */
+  /** Reports nodes that start to wait for a repair crew, and those that get one. */
   private crews(repairTurn: Int32Array): Told[] {
     return [...repairTurn.entries()].flatMap(([node, turn]): Told[] => {
       const before = this.repairTurn[node]!;
@@ -127,7 +127,7 @@ export class Storyteller {
     });
   }
 
-  /** A part may fail without its node, and be swapped. */
+  /** Reports a component that fails without its node, or is swapped. */
   private parts(activity: string, part: number, world: ClusterWorld): Told[] {
     if (activity !== "fail" && activity !== "swap") return [];
     const { node, mode } = this.cluster.parts[part]!;
@@ -199,7 +199,7 @@ export class Storyteller {
     }
   }
 
-  /** The planned work that a fault is; undefined where it is none. */
+  /** Returns the name of the maintenance that a fault represents, or undefined if it is not maintenance. */
   private plannedWork(fault: number): string | undefined {
     const { plant, faultOf } = this.cluster;
     return plant.maintenance?.[fault - faultOf("maintenance")]?.origin;
@@ -235,7 +235,7 @@ export class Storyteller {
     return `stops serving ${this.work(slot)}: its group has no quorum`;
   }
 
-  /** What a node takes over that another one still holds. */
+  /** Returns the name of the slot that a node takes over while another still holds it. */
   private claimed(): string {
     return this.cluster.plant.slots === 1 ? "the service" : "a service";
   }
@@ -266,7 +266,7 @@ export class Storyteller {
     return `works again and begins to take over ${what}, which has waited longest`;
   }
 
-  /** Where what a lost node held would leave it, if it might. */
+  /** Describes why a failed node's slot stays on it, if it could otherwise move. */
   private staying(node: number, slot: number, world: ClusterWorld): string {
     const { plant, faults, mayHold } = this.cluster;
     if (slot < 0 || !mayHold) return "";
@@ -308,7 +308,7 @@ export class Storyteller {
   }
 }
 
-/** What strikes look like; other faults go by the names the scenario gives them. */
+/** Descriptions of injected faults. Other faults use the names that the scenario gives them. */
 const FAULTS: Readonly<Record<string, string>> = {
   kill: "its process is killed",
   shutdown: "the server is gone",
@@ -320,7 +320,7 @@ const FAULTS: Readonly<Record<string, string>> = {
   commonCause: "a common cause takes it",
 };
 
-/** A job that all nodes do together goes on, or waits for one of them. */
+/** Reports that a multi-node job resumes, or waits for a slow node. */
 function jobTold(activity: string, node: number, world: ClusterWorld): Told[] {
   if (activity === "restart")
     return [{ what: "restored", subject: "the job", detail: "goes on from its last checkpoint" }];

@@ -1,9 +1,9 @@
-/** One line of a story. */
+/** One line of a trace. */
 export interface Told {
-  /** In a word or two: "fault", "declared", "takeover"… */
+  /** The kind of event, in a word or two: "fault", "declared", "takeover" and so on. */
   readonly what: string;
   readonly subject: string;
-  /** What exactly, and why. */
+  /** What exactly happened, and why. */
   readonly detail: string;
 }
 

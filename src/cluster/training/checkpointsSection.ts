@@ -8,16 +8,22 @@ import type { Law } from "../../kernel/distributions/law.js";
 import { section } from "../section.js";
 import { doesOneJob } from "../traits.js";
 
-/** How a job that all nodes do together saves its work, and begins again. Seconds. */
+/** How a multi-node job saves its work and restarts. Times are in seconds. */
 export interface CheckpointsSpec {
-  /** Work from one checkpoint to the next; `optimal`: as the interruptions of the cluster make it best; `never`: only a whole job lasts. */
+  /**
+   * The work between checkpoints. `optimal`: the best interval for the cluster's rate of interruptions. `never`: an
+   * interrupted job starts over.
+   */
   readonly every: number | "optimal" | "never";
-  /** How long the job stands still for each, and how long that is then still being written beside it. */
+  /**
+   * How long the job pauses for each checkpoint (`stall`), and how long writing then continues in the background
+   * (`lag`).
+   */
   readonly stall: number;
   readonly lag: number;
-  /** From all nodes being there to the job going on. */
+  /** The time from all nodes being available until the job resumes. */
   readonly restart: Law;
-  /** Work of the whole job; undefined = it has no end. */
+  /** The total work of the job. If undefined, it never ends. */
   readonly work?: number | undefined;
 }
 
@@ -42,7 +48,7 @@ type Document = { readonly checkpoints?: Written | undefined };
 
 type Whole = { readonly checkpoints?: CheckpointsSpec | undefined };
 
-/** `checkpoints:` of a scenario. */
+/** The `checkpoints:` section of a scenario. */
 export const checkpoints = section({
   schema,
   reads: ["architecture"],
@@ -69,7 +75,10 @@ export const checkpoints = section({
   remembers: ({ checkpoints: asked }: Whole) => (asked && unsaved(asked)) ?? 0,
 });
 
-/** Most work that an interruption undoes; the best interval is shorter than what is waited for anyway. */
+/**
+ * Returns the most work that an interruption can undo. The optimal interval counts as 0, since it is shorter than the
+ * warm-up anyway.
+ */
 function unsaved({ every, work }: CheckpointsSpec): number | undefined {
   return every === "never" ? work : every === "optimal" ? 0 : every;
 }

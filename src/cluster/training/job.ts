@@ -4,7 +4,7 @@ import { PHASES } from "../vocabulary.js";
 import { isOut } from "../work/service.js";
 import { loseData } from "../work/work.js";
 
-/** The job runs; it stands still until everything is in place; everything is, and it begins again. */
+/** The states of the job: running, halted until all slots are available, and restarting. */
 const RUNS = 0;
 const STANDS = 1;
 const BEGINS = 2;
@@ -12,9 +12,9 @@ const BEGINS = 2;
 const RESTART = PHASES.indexOf("restart");
 
 /**
- * A job that all slots do together. Whatever takes one of them, or halts them all, stops the job; once everything is in place it
- * begins again, and anew if something fails meanwhile. How it saves its work is no business of its nodes: checkpoints are reckoned
- * from how long it ran (`study/work/`).
+ * A job that all slots run together. It stops when any slot is lost or the work is halted. Once everything is available
+ * it restarts, and restarts again if something fails meanwhile. Checkpoints are not simulated here: they are computed
+ * from how long the job ran (`study/work/`).
  */
 export const job: ClusterPart = {
   name: "job",
@@ -31,7 +31,8 @@ export const job: ClusterPart = {
           const begins = bench.activity("restart");
           const isInPlace = () => !isOut(cluster, nodes, work) && work.halted[0] === (state[0] === RUNS ? 0 : 1);
           const stops = (origin: OriginId) => {
-            // Where nothing is to blame, whatever took a slot is; else the first there is, as each second is charged to something.
+            // If the activity has no origin, blame whatever took a slot, or else the first origin, since every second
+            // must be attributed to something.
             stoppedBy[0] =
               origin >= 0
                 ? origin
@@ -41,7 +42,7 @@ export const job: ClusterPart = {
                   );
             state[0] = STANDS;
             loseData(bench, 0, "interruption", stoppedBy[0]!);
-            // Of one job for all slots nobody follows the single ones: to mark each of thousands would be all the work there is.
+            // Individual slots of a job are not marked, because marking thousands of them would dominate the run time.
             work.halted[0]!++;
           };
           return {

@@ -3,7 +3,10 @@ import type { ClusterPart } from "../clusterPart.js";
 import type { NodeId } from "../ids.js";
 import { Role } from "../vocabulary.js";
 
-/** Nodes that slow down without failing: the whole job waits for them, until they are found and taken out as if they had failed. */
+/**
+ * Nodes that slow down without failing. The whole job waits for them until they are found and removed as if they had
+ * failed.
+ */
 export const stragglers: ClusterPart = {
   name: "stragglers",
   faults: ({ stragglers: spec }) =>
@@ -40,7 +43,7 @@ export const stragglers: ClusterPart = {
           },
           ends: {
             slowsDown(node) {
-              // Nobody waits for a spare, or while all stand still.
+              // A slowdown has no effect on a spare, or while the job is halted.
               if (nodes.role[node] !== Role.ACTIVE || nodes.suspended[0] === 1) return arm(node);
               slow[node] = 1;
               slowNodes[0]!++;

@@ -7,13 +7,13 @@ import type { Law } from "../../kernel/distributions/law.js";
 import { section } from "../section.js";
 import { doesOneJob } from "../traits.js";
 
-/** Nodes that go on working, slower, and keep all others waiting. */
+/** Nodes that keep working more slowly, and hold up all the others. */
 export interface StragglersSpec {
-  /** Time of a node until it does. */
+  /** The time until a node slows down. */
   readonly every: Law;
-  /** How fast the whole job is meanwhile, as a share. */
+  /** The speed of the whole job meanwhile, as a fraction of normal. */
   readonly speed: number;
-  /** Until it is found and taken out, and from there until it works as it should. */
+  /** The time until the node is found and removed, and from then until it works normally. */
   readonly found: Law;
   readonly repair: Law;
 }
@@ -29,7 +29,7 @@ type Document = { readonly stragglers?: z.output<typeof schema> | undefined };
 
 type Whole = { readonly stragglers?: StragglersSpec | undefined };
 
-/** `stragglers:` of a scenario. */
+/** The `stragglers:` section of a scenario. */
 export const stragglers = section({
   schema,
   reads: ["architecture"],

@@ -5,13 +5,14 @@ import { Role } from "../vocabulary.js";
 
 const { ACTIVE } = Role;
 
-/** Nodes that share a service carry more when one of them is lost, and fail as much more often. */
+/** When a node of a shared service is lost, the survivors carry more load and fail correspondingly more often. */
 export const cascade: ClusterPart = {
   name: "cascade",
   build({ plant, nodes: size }) {
     const { cascade: asked, slots, hosting } = plant;
     if (!asked || hosting === "each") return undefined;
-    // How fast the failure clocks of a node that serves age, by how many serve; its load is that of `slots` nodes over theirs.
+    // The aging rate of a serving node's failure clocks, indexed by the number of serving nodes. Its relative load is
+    // `slots` divided by that number.
     const speeds = Float64Array.from({ length: slots + 1 }, (_, serving) =>
       pow(slots / Math.max(1, serving), asked.power),
     );

@@ -3,9 +3,9 @@ import { block } from "../../input/document/fields.js";
 import { section } from "../section.js";
 import { spansSites } from "../traits.js";
 
-/** How much more often nodes fail that carry the load of others. */
+/** How much more often nodes fail when they carry the load of others. */
 export interface CascadeSpec {
-  /** A node that carries x times its usual load fails x^power times as often; ≥ 0. */
+  /** A node with x times its normal load fails x^power times as often; at least 0. */
   readonly power: number;
 }
 
@@ -22,7 +22,7 @@ type Document = { readonly cascade?: z.output<typeof schema> | undefined };
 
 type Whole = { readonly cascade?: CascadeSpec | undefined };
 
-/** `cascade:` of a scenario. */
+/** The `cascade:` section of a scenario. */
 export const cascade = section({
   schema,
   spec: ({ cascade: written }: Document, { defaults }): CascadeSpec | undefined =>

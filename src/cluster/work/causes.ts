@@ -4,10 +4,10 @@ import type { Gates } from "../signals.js";
 import { PHASES, type Phase, Role } from "../vocabulary.js";
 import type { Work } from "./work.js";
 
-// Constants of this module: the compiler then knows their values.
+// Destructured into module constants so that the compiler can inline their values.
 const { TAKING, MANUAL, LOST, RESTARTING, DECLARING, PROVISIONING, RESTORING, ACTIVE, BROKEN } = Role;
 
-/** Names of the causes of a second of downtime: what is being done about it, and which fault began it. */
+/** Returns the names of the causes of downtime: the recovery phases, then the faults that start an outage. */
 export function causeNames(cluster: Cluster): string[] {
   return [...PHASES.map((phase) => `phase:${phase}`), ...cluster.origins.map((origin) => `origin:${origin}`)];
 }
@@ -21,7 +21,7 @@ export const PHASE_OF_ROLE: Readonly<Partial<Record<number, Phase>>> = {
   [PROVISIONING]: "capacityLost",
   [RESTORING]: "storage",
 };
-/** Roles in which a node holds a slot that is not served, and the number of the phase each means. */
+/** The roles in which a node holds a slot without serving it, and the phase index of each. */
 const HOLDING = Int32Array.from(Object.keys(PHASE_OF_ROLE), Number);
 const HOLDING_PHASE = Int32Array.from(HOLDING, (role) => PHASES.indexOf(PHASE_OF_ROLE[role]!));
 const FAILOVER = PHASES.indexOf("failover");
@@ -30,7 +30,7 @@ const CAPACITY_LOST = PHASES.indexOf("capacityLost");
 const RESTART = PHASES.indexOf("restart");
 const OVERLOAD = PHASES.indexOf("overload");
 
-/** What of a cluster says who does its work. */
+/** The cluster state that downtime attribution reads. */
 export interface AtWork {
   readonly cluster: Cluster;
   readonly nodes: Nodes;
@@ -38,11 +38,11 @@ export interface AtWork {
   readonly gates: Gates;
 }
 
-/** Nobody would miss the seconds: the causes of an answer would only be fewer than its downtime. */
+/** This must be an error. Otherwise a result's causes would silently add up to less than its downtime. */
 const UNCHARGED =
   "a part halts the work that nodes serve, and does not say what the downtime is due to: it answers the gate attribute, and stands there in WIRING";
 
-/** Splits downtime: each slot that is not served gets an equal share, charged to its phase and to its origin. */
+/** Attributes downtime: each unserved slot gets an equal share, assigned to its phase and to its origin. */
 export function attribute(at: AtWork, seconds: number, sums: Float64Array, from: number): true {
   const { cluster, nodes, work, gates } = at;
   const { plant } = cluster;
@@ -80,10 +80,11 @@ export function attribute(at: AtWork, seconds: number, sums: Float64Array, from:
 const hasSpareCapacity = ({ nodes, plant }: Cluster): boolean => nodes > 1 && nodes * (plant.room ?? 1) > plant.slots;
 
 /**
- * Names a wait that ends when an operator acts or a failed node returns, whichever is first, after the one expected first.
+ * Returns the phase for a wait that ends when an operator acts or a failed node returns, according to which is expected
+ * first.
  * @param first with `end`, the range of nodes whose return would end the wait.
- * @param operatorSeconds mean time until the operator would end it.
- * @returns the number of the phase of a restart or a repair; undefined if the operator is expected first.
+ * @param operatorSeconds the mean time until the operator would end it.
+ * @returns the phase index of a restart or a repair, or undefined if the operator is expected first.
  */
 export function findReturnPhase(
   { cluster, nodes, gates }: Omit<AtWork, "work">,
@@ -103,7 +104,7 @@ export function findReturnPhase(
   return phase;
 }
 
-/** Splits downtime by origin: each of the `lost` slots has an equal share, charged to what began its loss. */
+/** Attributes downtime by origin: each of the `lost` slots gets an equal share, assigned to what caused its loss. */
 export function chargeOrigins(
   lostBy: Int32Array,
   lost: number,

@@ -8,14 +8,14 @@ import { Role } from "../vocabulary.js";
 import { isOut } from "./service.js";
 import { markIncident, mostCharged } from "./work.js";
 
-/** Does it change over day and year how many slots are needed? */
+/** Returns whether the number of slots needed varies over the day or the year. */
 export const demandTurns = ({ periods }: Cluster): boolean =>
   periods !== null && periods.day.length * periods.year.length > 1;
 
 /**
- * The hours and months of the demand. They run only while it depends on them whether the service is up: a failure comes at any
- * moment of them alike, and with slots enough for the busiest hour, or too few for the quietest, nothing turns. Planned work may
- * wait for the hours in which the fewest are needed, and begins with them.
+ * The daily and yearly demand cycles. They run only while they determine whether the service is up: a failure is
+ * equally likely at any point in them, and they are irrelevant with enough slots for the peak or too few for the
+ * quietest hour. Maintenance may wait for the hours that need the fewest slots, and starts when they do.
  */
 export const demand: ClusterPart = {
   name: "demand",
@@ -52,7 +52,7 @@ export const demand: ClusterPart = {
           const wasOut = isOut(cluster, nodes, work);
           turnTo(at);
           clocks[i].start(0, whole[at[i]!]!);
-          // If that takes the service down, it is lost to whatever took the slots that are missing.
+          // If the new period takes the service down, blame whatever took the missing slots.
           if (!wasOut && isOut(cluster, nodes, work))
             markIncident({ cluster, mark }, Impact.MEMBER_LOST, mostCharged(work));
         };
@@ -75,7 +75,7 @@ export const demand: ClusterPart = {
   },
 };
 
-/** The turn of the day that takes the fewest slots in its busiest month; the longest of those. */
+/** Returns the segment of the day that needs the fewest slots in its busiest month. Ties go to the longest. */
 function quietestOf({ day, year, periods }: LoadPeriods): number {
   const needed = day.map((_, hour) =>
     Math.max(...year.map((_, month) => periods[1 + hour * year.length + month]!.needed)),
@@ -85,7 +85,10 @@ function quietestOf({ day, year, periods }: LoadPeriods): number {
   return day.findIndex((length, hour) => needed[hour] === least && length === longest);
 }
 
-/** Of each turn: how likely it is to be met at any moment, how long it lasts, and what is left of it when it is met. */
+/**
+ * Returns for each segment the probability that a random moment falls in it, its full duration, and its remaining
+ * duration from such a moment.
+ */
 function turnsOf(lengths: readonly number[]) {
   const all = lengths.reduce((sum, length) => sum + length, 0);
   const whole = lengths.map((value) => deterministic({ value }));

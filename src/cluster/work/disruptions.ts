@@ -10,7 +10,10 @@ const ABSENT = 0;
 const UNSEEN = 1;
 const FOUND = 2;
 
-/** What stops the whole service at once: it strikes, somebody notices, and it is mended. Each comes by itself, also during another. */
+/**
+ * Events that stop the whole service at once. Each one occurs, is detected and is fixed independently, even during
+ * another.
+ */
 export const disruptions: ClusterPart = {
   name: "disruptions",
   origins: (plant) => halting(plant).map(({ origin: name, disruption }) => ({ name, disruption })),
@@ -25,7 +28,7 @@ export const disruptions: ClusterPart = {
         disruptionFound: { of: "disruption" },
         disruptionMended: { of: "disruption" },
       },
-      /** Is it stopped before it reaches every node? 0 yes, 1 no. */
+      /** Whether it is stopped before it reaches every node: 0 yes, 1 no. */
       choices: { reachesAll: { of: "disruption" } },
       bind(bench) {
         const state = bench.view("disruption", "state");
@@ -87,5 +90,7 @@ export const disruptions: ClusterPart = {
   },
 };
 
-/** Those that take single nodes are shocks (`node/shocks.ts`). */
+/**
+ * Returns the disruptions that stop the whole service. Those that hit individual nodes are shocks (`node/shocks.ts`).
+ */
 export const halting = ({ disruptions = [] }: Plant) => disruptions.filter(({ perNode }) => perNode === undefined);

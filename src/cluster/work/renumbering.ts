@@ -4,14 +4,18 @@ import type { Cluster } from "../cluster.js";
 import type { ClusterWorld } from "../clusterWorld.js";
 import { Mark, Role } from "../vocabulary.js";
 
-/** With more nodes a cluster has too many states to remember however its slots are numbered. */
+/** With more nodes than this, a cluster has too many states to cache however its slots are numbered. */
 const MOST_NODES = 350;
-/** Up to so many nodes slots are renumbered after every activity. With more that is too much work, and is done only when the nodes that served at first do so again. */
+/**
+ * Up to this many nodes, slots are renumbered after every activity. With more that is too slow, and it is done only
+ * when the initially serving nodes serve again.
+ */
 const ALWAYS = 20;
 
 /**
- * Slots get their numbers in the order of the nodes that hold them, and tickets begin anew when nobody waits: five services on six nodes
- * are well in 6 ways then, not in 720 times any number. Undefined where that would not help.
+ * Creates a renumbering that makes equivalent worlds identical: slots are numbered in the order of their nodes, and
+ * tickets reset when all queues are empty. Five services on six nodes then have 6 healthy states, instead of 720 times
+ * an unbounded count. Returns undefined if that would not help.
  */
 export function renumberingOf(
   { nodes, plant: { slots } }: Cluster,
@@ -58,7 +62,7 @@ export function renumberingOf(
   };
 }
 
-/** Has one of the nodes from this one on a slot? */
+/** Returns whether any node from index `from` onward holds a slot. */
 function holdsAny(slotOf: Int32Array, from: number): boolean {
   for (let node = from; node < slotOf.length; node++) if (slotOf[node]! >= 0) return true;
   return false;

@@ -6,10 +6,10 @@ import { NO_ORIGIN, Role } from "../vocabulary.js";
 import { type AtWork, attribute } from "./causes.js";
 import type { Work } from "./work.js";
 
-// Constants of this module: the compiler then knows their values.
+// Destructured into module constants so that the compiler can inline their values.
 const { ACTIVE, IDLE, TAKING, MANUAL, STOPPED, CLAIMING, RIVAL, RECONCILING } = Role;
 
-/** The work that the cluster does, in slots, and what it is worth to those who ask for it. */
+/** The cluster's work, in slots, and the rewards that measure the service its users get. */
 export const service: ClusterPart = {
   name: "service",
   build: ({ plant, origins }) => ({
@@ -46,45 +46,49 @@ export const service: ClusterPart = {
 };
 
 interface Service extends AtWork {
-  /** Slots served over slots, by how many are served: a division that would be done after every event. */
+  /** The fraction of slots served, indexed by their number. It is precomputed to avoid a division after every event. */
   readonly shares: Float64Array;
-  /** Slots without which the service is out however little is asked. */
+  /** The number of slots below which the service is down even at the lowest load. */
   readonly least: number;
-  /** Filled anew each time. */
+  /** Scratch space, overwritten on each use. */
   readonly short: Shortfall;
 }
 
-/** Is the service out? It is when fewer slots are served than are needed, or carry the stated minimum of what is asked just now. */
+/**
+ * Returns whether the service is down: fewer slots are served than are required, or than the minimum fraction of the
+ * current demand needs.
+ */
 export const isOut = (cluster: Cluster, nodes: Nodes, work: Work): boolean =>
   !suffices(cluster, work, nodes.slotsIn[ACTIVE]!);
 
-/** Is the service up with so many slots served, as much as is asked just now? */
+/** Returns whether this many served slots keep the service up at the current demand. */
 export const suffices = ({ needed }: Cluster, { period }: Work, serving: number): boolean =>
   serving >= needed[period[0]!]!;
 
 /**
- * Share of the requests that find a node which serves. A shared service spreads them over the slots believed good: those sent to a node
- * whose failure is unseen are lost, and those of clients that still turn to a lost site (`astray`, in slots).
+ * Returns the fraction of requests that reach a serving node. A shared service spreads them over the slots believed to
+ * be healthy. Requests are lost if they go to a node with an undetected failure, or to a lost site (`misrouted`, in
+ * slots).
  */
 function reachedShare({ slotsIn }: Nodes, astray: number): number {
   const serving = slotsIn[ACTIVE]!;
   return serving === 0 ? 0 : serving / (serving + slotsIn[Role.LOST]! + astray);
 }
 
-/** Share of the greatest demand that is served: of the requests that find a node as many as capacity goes. */
+/** Returns the fraction of peak demand that is served: the requests that reach a node, up to the capacity. */
 function servedShare({ plant }: Cluster, serving: number, reached: number): number {
   if (plant.load) return Math.min(reached, (serving * plant.load.capacityPerNode) / plant.load.demand);
   return Math.min(reached, serving / plant.need);
 }
 
-/** Share of the demand that is served; nothing while the service is out. */
+/** Returns the fraction of the demand that is served, which is 0 while the service is down. */
 export function served(cluster: Cluster, nodes: Nodes, work: Work): number {
   const serving = nodes.slotsIn[ACTIVE]!;
   if (cluster.plant.hosting === "each") return serving / cluster.plant.slots;
   return isOut(cluster, nodes, work) ? 0 : servedShare(cluster, serving, reachedShare(nodes, 0));
 }
 
-/** Writes the levels of the service, in their order. */
+/** Writes the service's rewards, in their declared order. */
 function measure(own: Service, astray: number, levels: Float64Array, from: number): void {
   const { cluster, nodes, work } = own;
   const { plant, periods } = cluster;
@@ -128,8 +132,8 @@ function measure(own: Service, astray: number, levels: Float64Array, from: numbe
 }
 
 /**
- * Where the demand changes, what a moment is worth is the mean of the period that it is in. What is not served is counted beside the mean
- * demand, so that an hour without service costs more when it is a busy one.
+ * Writes the rewards for varying demand, as means over the current period. Unserved demand is measured relative to the
+ * mean demand, so an outage costs more in a busy hour.
  */
 function measureOverTime(
   { cluster: { plant }, nodes, work, short }: Service,

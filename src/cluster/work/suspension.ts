@@ -2,7 +2,10 @@ import type { ClusterPart } from "../clusterPart.js";
 import { suspendAll } from "../node/nodes.js";
 import { isOut } from "./service.js";
 
-/** Where idle survivors do not fail: every clock stands still while the service is down, or a job that all nodes do has not begun again. */
+/**
+ * If idle survivors do not fail, pauses all failure clocks while the service is down or a multi-node job has not yet
+ * restarted.
+ */
 export const suspension: ClusterPart = {
   name: "suspension",
   build: ({ plant }) => {

@@ -6,30 +6,35 @@ import type { NodeId, OriginId, SlotId } from "../ids.js";
 import { become, type LiveNodes } from "../node/nodes.js";
 import { Mark, NO_ORIGIN, Role } from "../vocabulary.js";
 
-/** The work of a cluster, in slots: which of them wait for a node, and to what the loss of each is charged. */
+/** The state of a cluster's work slots: which are waiting for a node, and what each loss is attributed to. */
 export interface Work {
-  /** Of each slot: its place among those waiting for a node (0 = not waiting), the origin its loss is charged to. */
+  /** Per slot: its position in the queue for a node (0 if not waiting), and the origin of its loss. */
   readonly waitingTurn: Int32Array;
   readonly origin: Int32Array;
-  /** How many slots that are not served each origin is charged with. */
+  /** Per origin: the number of unserved slots attributed to it. */
   readonly lostBy: Int32Array;
-  /** One cell: slots waiting. */
+  /** A single cell: the number of waiting slots. */
   readonly waiting: Int32Array;
-  /** One cell: how many things keep nodes from serving what they hold, as the data is out of reach or spoilt. */
+  /**
+   * A single cell: the number of conditions, such as unreachable or corrupted data, that keep all nodes from serving.
+   */
   readonly halted: Int32Array;
-  /** One cell: in which period of the load it is (`LoadPeriods`); 0 = any, where that does not matter just now. */
+  /** A single cell: the current load period (see `LoadPeriods`), or 0 while the period does not matter. */
   readonly period: Int32Array;
-  /** Of each node: 1 = it failed in the middle of a takeover, which it has to begin again when it is back. */
+  /** Per node: 1 if it failed during a takeover, which it must restart when it recovers. */
   readonly unfinished: Int32Array;
-  /** Of each node: 1 = what it takes up no lost server keeps from it: it had that itself, or another node is back that could take it. */
+  /**
+   * Per node: 1 if its takeover is certain to succeed, because it held the slot itself or another node that could take
+   * it has recovered.
+   */
   readonly sure: Int32Array;
-  /** One cell: the last ticket given out, to slots that wait for a node and nodes that wait for a crew. */
+  /** A single cell: the last ticket issued to a slot that waits for a node, or to a node that waits for a crew. */
   readonly tickets: Int32Array;
 }
 
 type View = (group: string, field: string) => Int32Array;
 
-/** Views of a world's work, and of the period it is in. */
+/** Creates views of a world's slot states and its load period. */
 export const workOf = (view: View, period: Int32Array): Work => ({
   period,
   waitingTurn: view("slot", "turn"),
@@ -49,7 +54,7 @@ interface AtWork {
   readonly mark: Bench<never, never>["mark"];
 }
 
-/** The slot that a node holds is served from now on. */
+/** Starts serving the slot that a node holds. */
 export function serve({ nodes, work, mark }: AtWork, node: NodeId): void {
   const slot = nodes.slotOf[node]!;
   become(nodes, node, Role.ACTIVE);
@@ -58,7 +63,7 @@ export function serve({ nodes, work, mark }: AtWork, node: NodeId): void {
   if (work.halted[0] === 0) mark(Mark.RESTORED, slot);
 }
 
-/** A slot stops being served; `origin` is why. */
+/** Records that a slot is no longer served, because of `origin`. */
 export function slotLost(at: Omit<AtWork, "nodes">, slot: SlotId, origin: OriginId): void {
   const { cluster, work, mark } = at;
   work.origin[slot] = origin;
@@ -74,14 +79,17 @@ function classifySlotLoss(cluster: AtWork["cluster"], origin: OriginId): number 
   return fault?.passes && fault.inPlace ? Impact.STALL : Impact.OUTAGE;
 }
 
-/** Whether several slots carry one service that can do without one of them, at least at some hours. */
+/** Returns whether several slots carry one service that can do without one of them, at least at some hours. */
 export function hasRedundantMembers({ plant, needed }: AtWork["cluster"]): boolean {
   if (plant.hosting === "each") return false;
   for (const need of needed) if (need < plant.slots) return true;
   return false;
 }
 
-/** Tells observers that an incident with the given `Impact` begins, and which disruption class its origin belongs to. */
+/**
+ * Tells observers that an incident with the given `IncidentImpact` begins, and which disruption class its origin
+ * belongs to.
+ */
 export function markIncident(
   { cluster, mark }: Pick<AtWork, "cluster" | "mark">,
   impact: number,
@@ -90,7 +98,10 @@ export function markIncident(
   mark(Mark.DISRUPTED + numberIncidentKind(impact, cluster.classOf[origin]!), 0);
 }
 
-/** One thing more keeps everything from being served, though nodes go on as they are; what was served is lost, and `origin` is why. */
+/**
+ * Adds a condition that keeps all slots from being served while the nodes carry on. Served slots are lost because of
+ * `origin`.
+ */
 export function halt(at: Omit<AtWork, "nodes">, origin: OriginId, impact: number = Impact.OUTAGE): void {
   const { work, mark } = at;
   if (work.halted[0] === 0) {
@@ -100,13 +111,13 @@ export function halt(at: Omit<AtWork, "nodes">, origin: OriginId, impact: number
   work.halted[0]!++;
 }
 
-/** It is over. Where it was the last one, what nodes hold is served again. */
+/** Removes a halting condition. If it was the last one, the slots that nodes hold are served again. */
 export function resume({ work, mark }: Pick<AtWork, "work" | "mark">): void {
   work.halted[0]!--;
   if (work.halted[0] === 0) for (const slot of servedSlots(work)) mark(Mark.RESTORED, slot);
 }
 
-/** What was written since the newest copy that is left is gone; `origin` is why. */
+/** Records that all writes since the newest surviving copy are lost, because of `origin`. */
 export function loseData(
   { cluster, mark }: Pick<AtWork, "cluster" | "mark">,
   node: NodeId,
@@ -116,7 +127,7 @@ export function loseData(
   mark(Mark.DATA_LOST + lossKind(cause, cluster.classOf[origin]!), node);
 }
 
-/** What most of the slots that are lost are charged to. */
+/** Returns the origin that most of the lost slots are attributed to. */
 export function mostCharged({ lostBy }: Pick<Work, "lostBy">): OriginId {
   let most = 0;
   for (let origin = 1; origin < lostBy.length; origin++) if (lostBy[origin]! > lostBy[most]!) most = origin;
@@ -125,22 +136,25 @@ export function mostCharged({ lostBy }: Pick<Work, "lostBy">): OriginId {
 
 const servedSlots = ({ origin }: Work): SlotId[] => [...origin.keys()].filter((slot) => origin[slot] === NO_ORIGIN);
 
-/** A place at the end of a queue. The first takes no ticket, so that the world is as it was before once it has left. */
+/**
+ * Returns a position at the end of a queue. The first entry takes no ticket, so that the world is unchanged once it has
+ * left.
+ */
 export const lastPlace = ({ tickets }: Work, isFirst: boolean): number => (isFirst ? 1 : 1 + ++tickets[0]!);
 
-/** No node is free: the slot waits, first come, first served. */
+/** Queues a slot for which no node is free. The queue is first come, first served. */
 export function waitForNode(work: Work, slot: SlotId): void {
   work.waitingTurn[slot] = lastPlace(work, work.waiting[0] === 0);
   work.waiting[0]!++;
 }
 
-/** A slot that waited has a node. */
+/** Removes a slot from the queue once it has a node. */
 export function waitsNoMore({ waitingTurn, waiting }: Work, slot: SlotId): void {
   waitingTurn[slot] = 0;
   waiting[0]!--;
 }
 
-/** The slot that has waited longest, taken out of the queue; −1 when none waits. */
+/** Removes and returns the longest-waiting slot, or −1 if none is waiting. */
 export function nextWaitingSlot(work: Work): SlotId {
   const { waitingTurn } = work;
   let first = -1;

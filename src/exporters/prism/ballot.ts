@@ -4,7 +4,7 @@ import type { Plant } from "../../cluster/plant.js";
 import { majority } from "../../cluster/quorum/majority.js";
 import type { WitnessSpec } from "../../cluster/quorum/quorumSpec.js";
 
-/** A rack as the text of a model names it: its nodes, the votes of each of them, and the crews that repair them. */
+/** A rack in a PRISM model: its nodes, the votes per node, and the crews that repair them. */
 export interface Rack {
   readonly place: number;
   readonly tag: string;
@@ -14,28 +14,31 @@ export interface Rack {
   readonly crews: number;
 }
 
-/** A link between two racks, named after both. */
+/** A link between two racks, with a tag made from both rack tags. */
 interface Link {
   readonly tag: string;
   readonly spec: LinkSpec;
 }
 
-/** Who votes in a cluster, and how they are joined. */
+/** The voters of a cluster and the links between them, for export to PRISM. */
 export interface Ballot {
-  /** All racks: the switch of one without nodes may join others. */
+  /** All racks, including empty ones, whose switch may connect others. */
   readonly racks: readonly Rack[];
-  /** Those with nodes. */
+  /** The racks that contain nodes. */
   readonly voting: readonly Rack[];
   readonly links: readonly Link[];
   readonly witness: WitnessSpec | undefined;
-  /** All votes, and those that are a quorum. */
+  /** The total number of votes, and the number needed for quorum. */
   readonly all: number;
   readonly need: number;
-  /** The rack that breaks a tie, where there can be one. */
+  /** The tie-breaker rack, if a tie is possible. */
   readonly tie: Rack | undefined;
 }
 
-/** The ballot of a plant in which the nodes of a rack are alike (see `quorumObstacles`). */
+/**
+ * Builds the voting layout of a cluster in which the nodes of each rack are identical (see
+ * `listPrismQuorumExportBlockers`).
+ */
 export function ballotOf(plant: Plant, plan: MembershipPlan): Ballot {
   const { witness, tieBreaker } = plan.quorum;
   const racks = racksOf(plant, plan);
@@ -63,11 +66,14 @@ function racksOf({ classes, crews }: Plant, { network, quorum }: MembershipPlan)
   });
 }
 
-/** Names that are words as they stand, else numbers: no two names made of tags are then alike. */
+/**
+ * Returns identifier tags: the names themselves if all are alphanumeric, and otherwise numbers. This keeps identifiers
+ * built from them unique.
+ */
 const tagsOf = (names: readonly string[]): string[] =>
   names.every((name) => /^[A-Za-z0-9]+$/.test(name)) ? [...names] : names.map((_, i) => `${i + 1}`);
 
-/** A further link between the same racks has a number. */
+/** Returns the links. Additional links between the same two racks get a numeric suffix. */
 function linksOf({ network }: MembershipPlan, racks: readonly Rack[]): Link[] {
   const seen = new Map<string, number>();
   return network.links.map((spec) => {

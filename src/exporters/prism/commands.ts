@@ -3,7 +3,7 @@ import { unique } from "../../kernel/collections.js";
 import type { CountedFault } from "./faultCounters.js";
 import { freed, hasSpares, joined, onDeclared, onTaken, onTakeoverEnd, type Way, way } from "./ways.js";
 
-/** A command of the model: under these conditions, at the product of these factors, these counters change. */
+/** A PRISM command: while its guards hold, its updates happen at the product of the `rate` factors. */
 export interface Command {
   readonly action: string;
   readonly when: readonly string[];
@@ -11,7 +11,10 @@ export interface Command {
   readonly updates: readonly string[];
 }
 
-/** Laws that go on while a counter is above zero: a rate for each, or for as many as there are crews; and what follows. */
+/**
+ * An event that is enabled while a counter is positive: its rate (per counted item, or per crew), its mean time and its
+ * outcomes.
+ */
 interface Ending {
   readonly rate: readonly string[];
   readonly mean: number;
@@ -20,11 +23,14 @@ interface Ending {
 
 export interface CounterModel {
   readonly commands: readonly Command[];
-  /** Counters that ever change, and `act`. */
+  /** The counters that can change, plus `act`. */
   readonly counters: ReadonlySet<string>;
 }
 
-/** The commands of a plant and the counters they need: followed from what there is at the start. */
+/**
+ * Builds the PRISM commands of a cluster and the counters they need, by exploring which counters are reachable from the
+ * initial state.
+ */
 export function counterModel(plant: Plant, faults: readonly CountedFault[]): CounterModel {
   const spares = hasSpares(plant);
   const shocks = faults.filter((fault) => fault.strikesAll);
@@ -51,7 +57,7 @@ export function counterModel(plant: Plant, faults: readonly CountedFault[]): Cou
   return { commands, counters: changed };
 }
 
-/** What can happen to those a counter counts. */
+/** Returns the events that can happen to the items of a counter. */
 function endings(plant: Plant, faults: readonly CountedFault[], counter: string): Ending[] {
   const { takeover, survivorsFailWhileDown } = plant;
   const ageing = survivorsFailWhileDown ? [] : ["!down"];
@@ -83,7 +89,7 @@ function endings(plant: Plant, faults: readonly CountedFault[], counter: string)
   return recovery(plant, faults, counter);
 }
 
-/** Detection or repair: what happens to those that a counter of a fault counts. */
+/** Returns the detection or repair event of a counter that belongs to a fault. */
 function recovery(plant: Plant, faults: readonly CountedFault[], counter: string): Ending[] {
   const few = (needsCrew: boolean) => needsCrew && plant.crews < plant.classes[0]!.count;
   const by = (key: "lost" | "lostTaking" | "lostSpares" | "broken" | "restarting" | "restartingTaking") =>
@@ -119,13 +125,16 @@ function commandOf(from: string, { rate }: Ending, { when, share, change }: Way)
   return { action, when: [`${from}>0`, ...when], rate: [...rate, ...share], updates };
 }
 
-/** Counters that a shock fills. */
+/** Returns the counters that a shock increases. */
 function shockFills(shock: CountedFault, spares: boolean): string[] {
   if (seenAtOnce(shock)) return spares ? ["wt", shock.broken] : [shock.broken];
   return spares ? [shock.lost, shock.lostSpares] : [shock.lost];
 }
 
-/** Every working node fails at once; seen at once, no spare is left to take a slot. */
+/**
+ * Returns the command in which every working node fails at once. With immediate detection, no spare is left to take a
+ * slot.
+ */
 function shockCommand(shock: CountedFault, working: readonly string[], spares: boolean): Command {
   const holders = working.filter((counter) => counter !== "sp").join("+");
   const all = working.join("+");
@@ -137,7 +146,7 @@ function shockCommand(shock: CountedFault, working: readonly string[], spares: b
   return { action: "shock", when: [`${all}>0`], rate: [shock.strikes], updates: [...emptied, ...filled] };
 }
 
-/** The largest value of a counter, by name. */
+/** Returns the name of the PRISM constant that bounds a counter. */
 export function mostOf(counter: string): string {
   if (counter.startsWith("rep")) return "nodes";
   return counter.startsWith("sp") ? "spares" : "slots";

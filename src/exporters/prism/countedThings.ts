@@ -5,24 +5,27 @@ import type { Law } from "../../kernel/distributions/law.js";
 import type { Ballot, Rack } from "./ballot.js";
 import type { Rate } from "./rates.js";
 
-/** What is counted by how many of it work: the nodes of a rack, the lines of a link, the witness. */
+/**
+ * A set of identical components that a PRISM module tracks by how many are up: the nodes of a rack, the paths of a
+ * link, or the witness.
+ */
 export interface Counted {
   readonly module: string;
   readonly variable: string;
   readonly what: string;
-  /** How many there are, and how many of the failed are under repair. */
+  /** Expressions for the number of components, and for how many of the failed ones are under repair. */
   readonly most: string;
   readonly repaired: string;
-  /** A failure and the end of a repair: names of the actions, and rates of one each. */
+  /** The action names of a failure and a repair, and their rates per component. */
   readonly fail: string;
   readonly mend: string;
   readonly fails: Rate;
   readonly mends: Rate;
-  /** Further conditions of a failure. */
+  /** Additional guards on a failure. */
   readonly while: readonly string[];
 }
 
-/** Everything that fails in a cluster whose nodes vote. */
+/** Returns every kind of component that can fail in a quorum cluster. */
 export function countedThings(plant: Plant, { racks, voting, links, witness }: Ballot): Counted[] {
   return [
     ...voting.map((rack) => nodesOf(rack, plant)),
@@ -31,7 +34,7 @@ export function countedThings(plant: Plant, { racks, voting, links, witness }: B
   ];
 }
 
-/** Does a law ever end? */
+/** Returns whether a rate is above zero, that is, its mean time is finite. */
 export const ends = ({ law }: Rate): boolean => law.mean < Number.POSITIVE_INFINITY;
 
 const rate = (name: string, law: Law, what: string): Rate => ({ name, law, what });

@@ -2,34 +2,46 @@ import type { Fault as ClusterFault } from "../../cluster/node/fault.js";
 import type { Plant } from "../../cluster/plant.js";
 import type { Law } from "../../kernel/distributions/law.js";
 
-/** A fault as counters see it: its takeover is the plant's. */
+/** The properties of a fault that the counter model uses. The failover time is the cluster's. */
 type Fault = Pick<ClusterFault, "name" | "detection" | "repair" | "needsCrew" | "inPlace">;
 
-/** A fault in the counter form: the law of its arrival and the names of what is counted of it. */
+/** A fault in the PRISM counter model: its arrival distribution and the names of its rates and counters. */
 export interface CountedFault {
   readonly fault: Fault;
   readonly arrival: Law;
-  /** Name of the rate at which it strikes: one node, or all at once. */
+  /** Name of its arrival rate. `isShock` is true if it takes down all nodes at once. */
   readonly strikes: string;
   readonly strikesAll: boolean;
-  /** Names of the rates of its detection and of its repair. */
+  /** Names of its detection rate and its repair rate. */
   readonly detects: string;
   readonly repairs: string;
-  /** Counters: slots lost unseen, idle spares failed unseen, nodes in repair, slots that wait in place for a repair. */
+  /**
+   * Counter names: slots lost but undetected, idle spares failed but undetected, nodes in repair, and slots waiting for
+   * an in-place repair.
+   */
   readonly lost: string;
   readonly lostSpares: string;
   readonly broken: string;
   readonly restarting: string;
-  /** The same as `lost` and `restarting` for slots that were being taken over; only where the fault is repaired in place. */
+  /**
+   * Counterparts of `lost` and `restarting` for slots that were in the middle of a failover. They differ only for
+   * faults repaired in place.
+   */
   readonly lostTaking: string;
   readonly restartingTaking: string;
 }
 
-/** The faults of a plant of one class, those that never happen left out. Faults that go on alike share their counters. */
+/**
+ * Returns the faults of a cluster with one node class, omitting those that never occur. Faults with the same detection
+ * and repair share counters.
+ */
 export function countedFaults(plant: Plant): CountedFault[] {
   const found = faultsOf(plant).filter(({ arrival }) => arrival.mean < Number.POSITIVE_INFINITY);
   const tags = identifiers(found.map(({ fault }) => fault.name));
-  /** The base name, with the tag of the first fault that is like this one where not all are alike. */
+  /**
+   * Returns a function that names a fault's counter: the base name, plus the tag of the first fault with the same key
+   * if the keys differ.
+   */
   const named = (base: string, like: (fault: Fault) => string) => {
     const likes = found.map(({ fault }) => like(fault));
     const alone = new Set(likes).size <= 1;
@@ -73,7 +85,7 @@ function faultsOf({ classes, commonCause }: Plant): { fault: Fault; arrival: Law
   return [...faults, { fault, arrival: commonCause.every, strikesAll: true }];
 }
 
-/** Words as parts of identifiers, no two alike. */
+/** Converts names to unique identifier fragments. */
 function identifiers(words: readonly string[]): string[] {
   const taken: string[] = [];
   for (const word of words) {

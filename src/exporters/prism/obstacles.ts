@@ -1,7 +1,10 @@
 import type { Plant } from "../../cluster/plant.js";
 import { quorumObstacles } from "./quorumObstacles.js";
 
-/** What of a plant a model of counters cannot say, a clause each; empty when it can say all. */
+/**
+ * Returns one clause for each feature of a cluster that a PRISM counter model cannot express. Empty if the cluster can
+ * be exported.
+ */
 export function obstacles(plant: Plant): string[] {
   const { classes, slots, standby, commonCause, membership } = plant;
   const present = classes.filter(({ count }) => count > 0);

@@ -2,16 +2,16 @@ import { HOUR } from "../../input/units/time.js";
 import { DOWN } from "../../kernel/model.js";
 import { type Chain, levelVector, riseRates } from "../../solvers/markov/stateSpace/chain.js";
 
-/** One file: how its name ends, and its text. */
+/** One file of a PRISM explicit model: its file name suffix and its content. */
 export interface ExplicitFile {
   readonly ending: string;
   readonly text: string;
 }
 
 /**
- * A chain in the explicit format of PRISM (manual, appendix "Explicit model files"): transitions with rates per hour,
- * states, labels (init is state 0) and one file of state rewards for each of down, served, outages (their rate per
- * hour) and time, numbered from 1 and named in their first line.
+ * Exports a Markov chain in PRISM's explicit format (manual, appendix "Explicit model files"): transitions with rates
+ * per hour, states, labels (init is state 0), and a state reward file each for down, served, outages (per hour) and
+ * time. Reward files are numbered from 1 and named in their first line.
  */
 export function prismExplicit(chain: Chain): ExplicitFile[] {
   const down = levelVector(chain, DOWN);
@@ -34,7 +34,7 @@ export function prismExplicit(chain: Chain): ExplicitFile[] {
 
 const lines = (all: readonly string[]): string => `${all.join("\n")}\n`;
 
-/** One row for each pair of states, however many kinds of edges lead from one to the other. */
+/** Formats the transitions with one row per pair of states, summing the rates of parallel edges. */
 function transitions({ states, firstEdge, target, rate }: Chain): string {
   const rows: string[] = [];
   for (let s = 0; s < states; s++) {

@@ -7,17 +7,16 @@ import { obstacles } from "./obstacles.js";
 import { quorumModel } from "./quorumModel.js";
 import { constants, type Rate, ratesOf, servedFormula } from "./rates.js";
 
-/** A model in the language of PRISM and the properties to ask of it; or what of the plant cannot be written so. */
+/** A model in the PRISM language with its properties, or the reasons why the cluster cannot be exported. */
 export type PrismModel =
   | { readonly model: string; readonly properties: string }
   | { readonly obstacles: readonly string[] };
 
 /**
- * The exponential reading of a plant as a model one can read: nodes and slots are counted by what they do; where nodes vote,
- * those that work in each rack. Rates are
- * per hour; other laws become exponential with the same mean, and the header says which. Immediate activities are
- * carried out within the command that causes them. The model is written from the plant, not from the chain of the
- * enumerating reading, so that each checks the other.
+ * Exports a cluster as a human-readable PRISM CTMC. Nodes and slots are counted by state, or, in a quorum cluster,
+ * working nodes by rack. Rates are per hour. Other distributions become exponential with the same mean, and the header
+ * lists them. Immediate activities are folded into the command that causes them. The model is written from the cluster
+ * configuration, not from hasim's generated state space, so that each cross-checks the other.
  * @param horizon length of the mission in seconds, for the properties.
  */
 export function prismModel(plant: Plant, title: string, horizon: number): PrismModel {
@@ -32,7 +31,10 @@ export function prismModel(plant: Plant, title: string, horizon: number): PrismM
   return { model: modelText(plant, title, faults, counted), properties: prismProperties(title, horizon) };
 }
 
-/** Repairs of different laws or ends that wait for the same crews: counters do not remember who came first. */
+/**
+ * Returns a blocker if different kinds of repair queue for the same crews, because counters do not record the queue's
+ * order.
+ */
 function mixedQueue(plant: Plant, faults: readonly CountedFault[], { counters }: CounterModel): string[] {
   if (plant.crews >= plant.classes[0]!.count) return [];
   const waiting = faults
@@ -73,7 +75,7 @@ function modelText(plant: Plant, title: string, faults: readonly CountedFault[],
   ].join("\n")}\n`;
 }
 
-/** Votes have their own form, and a property of their own. */
+/** Exports a quorum cluster, which has a different model structure and an additional property. */
 function quorumText(plant: Plant, plan: MembershipPlan, title: string, horizon: number): PrismModel {
   const model = quorumModel(plant, plan, (rates, lines) =>
     comments([
@@ -111,7 +113,7 @@ function header(
   ]);
 }
 
-/** Counters do not say whose work it was. */
+/** Header note for a limitation: counters do not record which node a slot belonged to. */
 const FORGETFUL = [
   "A takeover that failed waits for a person here, as with takeoverFailed: waits for a person. In the scenario a server may be back",
   "first and take the work, so that hasim has less downtime; --to prism-explicit writes that chain.",
@@ -126,10 +128,13 @@ function replacedLaws(rates: readonly Rate[]): string[] {
   return [`Exponential with the same mean here, and other laws in the scenario: ${named}.`];
 }
 
-/** A title as the rest of a comment line. */
+/** Collapses a title to one line, for use in a comment. */
 const oneLine = (title: string): string => title.replaceAll(/\s+/g, " ").trim();
 
-/** What each counter counts, in the order of declaration; several of one kind carry the name of their fault. */
+/**
+ * The counters and their descriptions, in declaration order. Counters of the same kind get their fault's name as a
+ * suffix.
+ */
 const COUNTERS: readonly (readonly [string, string])[] = [
   ["act", "slots served"],
   ["und", "slots lost, failure not yet detected"],
@@ -156,7 +161,7 @@ function commandText({ action, when, rate, updates }: Command): string {
   return `  [${action}] ${when.join(" & ")} -> ${rate.join("*")} : ${updates.join("&")};`;
 }
 
-/** Rewards; an outage is counted on the commands that can begin one. */
+/** Formats the reward structures. Outages are counted on the commands that can start one. */
 function rewardsOf({ hosting }: Plant, commands: readonly Command[]): string[] {
   const begins = [
     ...(commands.some(({ action }) => action === "lost") ? ["[lost] act=need : 1;"] : []),
@@ -171,8 +176,8 @@ function rewardsOf({ hosting }: Plant, commands: readonly Command[]): string[] {
 }
 
 /**
- * The properties that correspond to hasim's figures, for a model with the labels and rewards above.
- * @param notes what else to say of the model, a comment line each.
+ * Formats the PRISM properties that correspond to hasim's metrics, for a model with the exported labels and rewards.
+ * @param notes additional comment lines about the model.
  */
 export function prismProperties(title: string, horizon: number, notes: readonly string[] = []): string {
   return `${[

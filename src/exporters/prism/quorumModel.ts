@@ -5,16 +5,16 @@ import { type Counted, countedThings, ends } from "./countedThings.js";
 import { type Rate, rateText } from "./rates.js";
 import { type Formula, formulasAfter, voteFormulas } from "./voteFormulas.js";
 
-/** An event that may begin an outage, and the formulas as they are after it. */
+/** An event that may start an outage, with the formulas evaluated in the state after it. */
 interface Event {
   readonly action: string;
   readonly after: readonly Formula[];
 }
 
 /**
- * The model of a cluster in which every write needs a majority: a module for each rack, each link and the witness, and
- * formulas that say who has a quorum (`voteFormulas`).
- * @param opening the first lines of the text, given the rates and what there is to say of the votes.
+ * Formats the PRISM model of a cluster in which every write needs a majority: a module for each rack, each link and the
+ * witness, and formulas for which group has quorum (see `buildPrismQuorumFormulas`).
+ * @param header returns the first lines of the file, given the rates and the description of the voting rules.
  */
 export function quorumModel(
   plant: Plant,
@@ -47,13 +47,15 @@ export function quorumModel(
 
 const formulaText = ([name, text]: Formula): string => `formula ${name} = ${text};`;
 
-/** Rates that several have in common, once each. */
+/** Returns the rates that the components use, without duplicates. */
 function ratesOf(counted: readonly Counted[]): Rate[] {
   const all = counted.filter(({ fails }) => ends(fails)).flatMap(({ fails, mends }) => [fails, mends]);
   return [...new Map(all.filter(ends).map((rate) => [rate.name, rate])).values()];
 }
 
-/** What the text says in words of how votes are counted: as `membership/groups.ts` and `quorum/votes.ts` do. */
+/**
+ * Returns the comment lines that explain how votes are counted, which matches the cluster model's `markQuorateNodes`.
+ */
 function aboutVotes({ racks, witness, tie }: Ballot): string[] {
   const lines = [
     "Nodes vote in groups, which are the working nodes of racks that working links join.",
@@ -88,8 +90,9 @@ function eventsOf(one: Counted, formulas: readonly Formula[], ballot: Ballot): E
 }
 
 /**
- * May an outage begin with a repair? A group that grows may take the votes of a witness in a place of its own away from the
- * one that has the quorum, and not have it itself: not where the largest group gets them and only more than half will do.
+ * Returns whether a repair can start an outage. A group that grows can take the vote of an independent witness away
+ * from the quorate group without becoming quorate itself. That is impossible if the largest group gets the vote and
+ * there is no tie-breaker.
  */
 const mayTakeAway = ({ voting, witness, tie }: Ballot): boolean =>
   witness !== undefined &&

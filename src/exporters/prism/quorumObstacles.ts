@@ -3,13 +3,13 @@ import type { Plant } from "../../cluster/plant.js";
 import { goesByHistory } from "../../cluster/quorum/quorumSpec.js";
 import { counted } from "../../input/format/said.js";
 
-/** With more racks than this the ways between them, each a term of a formula, are more than one can read. */
+/** With more racks, the formulas become unreadable, because every path between two racks is a term. */
 const MOST_RACKS = 4;
 
 /**
- * What of a cluster whose nodes may not all reach one another cannot be written as racks that vote, a clause each. What can
- * is a cluster in which every write needs a majority and changes are acted upon at once: it is down when no group has a
- * quorum, whoever leads.
+ * Returns one clause for each feature of a partitionable cluster that the PRISM quorum model cannot express. That model
+ * covers clusters in which every write needs a majority and changes take effect at once, so that the service is down
+ * exactly when no group has quorum.
  */
 export function quorumObstacles(plant: Plant, plan: MembershipPlan): string[] {
   const { policy, commits, whenLost } = plan.quorum;

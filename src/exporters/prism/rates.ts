@@ -4,17 +4,17 @@ import { HOUR } from "../../input/units/time.js";
 import type { Law } from "../../kernel/distributions/law.js";
 import type { CountedFault } from "./faultCounters.js";
 
-/** A rate of the model: its name, the law whose mean it has, and what happens at it. */
+/** A rate constant of a PRISM model: its name, the distribution whose mean defines it, and the event it describes. */
 export interface Rate {
   readonly name: string;
   readonly law: Law;
   readonly what: string;
 }
 
-/** Does the text of a model use a name? */
+/** Returns whether the text of a PRISM model uses an identifier. */
 export type Uses = (name: string) => boolean;
 
-/** The rates that a model uses. */
+/** Returns the rates that a counter model uses. */
 export function ratesOf({ takeover }: Plant, faults: readonly CountedFault[], uses: Uses): Rate[] {
   const all: Rate[] = [
     ...faults.map(({ fault, arrival, strikes, strikesAll }) => ({
@@ -34,7 +34,7 @@ export function ratesOf({ takeover }: Plant, faults: readonly CountedFault[], us
   return all.filter(({ name, law }) => law.kind !== "immediate" && uses(name));
 }
 
-/** Rates that several faults share, once each, with the names of the faults. */
+/** Returns one rate for each name that faults share, with those faults listed in its description. */
 function eachOnce(faults: readonly CountedFault[], rateOf: (of: CountedFault) => Rate): Rate[] {
   const shared = new Map<string, { rate: Rate; of: string[] }>();
   for (const each of faults) {
@@ -46,7 +46,7 @@ function eachOnce(faults: readonly CountedFault[], rateOf: (of: CountedFault) =>
   return [...shared.values()].map(({ rate, of }) => ({ ...rate, what: `${rate.what}: ${of.join(", ")}` }));
 }
 
-/** Declares the constants that a model uses. */
+/** Returns the declarations of the constants that a counter model uses. */
 export function constants(plant: Plant, rates: readonly Rate[], uses: Uses): string[] {
   const { classes, slots, crews, takeover, standby, load } = plant;
   const given = (name: string, text: string) => (uses(name) ? [`const ${text}`] : []);
@@ -64,7 +64,7 @@ export function constants(plant: Plant, rates: readonly Rate[], uses: Uses): str
   ];
 }
 
-/** Declares a rate, per hour. */
+/** Returns the declaration of a rate, per hour. */
 export function rateText({ name, law, what }: Rate): string {
   const inHours = law.mean >= HOUR;
   const mean = Number((inHours ? law.mean / HOUR : law.mean).toPrecision(15));
@@ -73,14 +73,14 @@ export function rateText({ name, law, what }: Rate): string {
   return `const double ${name} = ${inHours ? 1 : HOUR}/${real(mean)}; // ${what}, mean ${Number(mean.toPrecision(6))} ${unit}${kind}`;
 }
 
-/** A number as PRISM reads it: whole ones beyond its integers are written as doubles. */
+/** Formats a number for PRISM. Integers beyond its integer range are written as doubles. */
 function real(x: number): string {
   return Number.isInteger(x) && Math.abs(x) >= 2 ** 31 && x < 1e21 ? `${x}.0` : `${x}`;
 }
 
 /**
- * Share of the demand that is served while the service is not down. Requests sent to a node whose failure is unseen
- * are lost; the others are served as far as capacity goes.
+ * Returns the PRISM expression for the fraction of demand that is served while the service is up. Requests sent to a
+ * node with an undetected failure are lost, and the rest are served up to capacity.
  */
 export function servedFormula(plant: Plant, faults: readonly CountedFault[], counters: ReadonlySet<string>): string {
   if (plant.hosting === "each") return "act/slots";

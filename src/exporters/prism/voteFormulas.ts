@@ -1,12 +1,12 @@
 import type { Ballot, Rack } from "./ballot.js";
 
-/** A formula of the model: its name and what it stands for. */
+/** A PRISM formula: its name and its expression. */
 export type Formula = readonly [name: string, text: string];
 
 /**
- * Who has a quorum, as formulas over the working nodes of each rack (`up_`), the working lines of each link (`link_`) and
- * the witness: which racks are joined, the votes around each, whether the witness adds its own, and so `down`; `parted`
- * when working nodes do not all reach one another.
+ * Builds the PRISM formulas for quorum, over the working nodes of each rack (`up_`), the working paths of each link
+ * (`link_`) and the witness. They define which racks are connected, the votes of each rack's group, whether the witness
+ * adds its vote, and from these `down`. `parted` holds when some working nodes cannot reach each other.
  */
 export function voteFormulas(ballot: Ballot): Formula[] {
   const { voting, witness } = ballot;
@@ -22,7 +22,10 @@ export function voteFormulas(ballot: Ballot): Formula[] {
   ];
 }
 
-/** What the formulas become when a variable changes by one: those that it touches, anew, named after the event. */
+/**
+ * Returns copies of the formulas that depend on `variable`, evaluated after it changes by one and named after the
+ * event.
+ */
 export function formulasAfter(formulas: readonly Formula[], variable: string, by: string, event: string): Formula[] {
   const renamed = new Map([[variable, `(${variable}${by})`]]);
   const changed: Formula[] = [];
@@ -38,7 +41,7 @@ export function formulasAfter(formulas: readonly Formula[], variable: string, by
 const pairs = <T>(all: readonly T[]): (readonly [T, T])[] =>
   all.flatMap((a, i) => all.slice(i + 1).map((b) => [a, b] as const));
 
-/** The condition that two racks are joined; none for a rack and itself. */
+/** Returns the condition that two racks are connected. Empty for a rack and itself. */
 function joined(a: Rack, b: Rack): string[] {
   if (a.place === b.place) return [];
   const [first, second] = a.place < b.place ? [a, b] : [b, a];
@@ -48,7 +51,10 @@ function joined(a: Rack, b: Rack): string[] {
 const bothWorkApart = ([a, b]: readonly [Rack, Rack]): string =>
   [`up_${a.tag}>0`, `up_${b.tag}>0`, ...joined(a, b).map((yes) => `!${yes}`)].join(" & ");
 
-/** Two racks are joined when every link of some way between them has a line that works. */
+/**
+ * Returns the formulas for connectivity. Two racks are connected if every link on some route between them has a working
+ * path.
+ */
 function joins({ racks, links, witness }: Ballot): Formula[] {
   const hop = (a: number, b: number): string => {
     const lines = links.filter(({ spec: { between } }) => between.includes(a) && between.includes(b));
@@ -74,7 +80,10 @@ function votesAround({ voting }: Ballot, rack: Rack): string {
   return [own(rack), ...others.map((other) => `(${joined(rack, other)[0]} ? ${own(other)} : 0)`)].join("+");
 }
 
-/** Of the racks with working nodes that reach a working witness it favours one, and with it the group of that rack. */
+/**
+ * Returns the condition that the witness votes for this rack's group. It picks one of the racks with working nodes that
+ * reach it.
+ */
 function granted({ racks, voting, witness }: Ballot, rack: Rack): string {
   const first = witness!.grants === "first";
   const its = witness!.rack === undefined ? undefined : racks[witness!.rack]!;
@@ -88,7 +97,7 @@ function granted({ racks, voting, witness }: Ballot, rack: Rack): string {
   return ["witness>0", ...asks(rack), ...voting.flatMap(favoured)].join(" & ");
 }
 
-/** More than half of all votes, or one half and the tie-breaker. */
+/** Returns the condition for quorum: more than half of all votes, or exactly half and the tie-breaker. */
 function enough({ witness, tie }: Ballot, rack: Rack): string {
   const sum = witness ? `votes_${rack.tag}+(grant_${rack.tag} ? votesOfWitness : 0)` : `votes_${rack.tag}`;
   if (!tie) return `${sum}>=need`;

@@ -1,7 +1,10 @@
 import type { Plant } from "../../cluster/plant.js";
 import type { CountedFault } from "./faultCounters.js";
 
-/** One way an event can go: further conditions, the factors of its probability, and the counters it changes by one. */
+/**
+ * One outcome of an event in a PRISM model: additional guards, the factors of its probability, and the counters it
+ * changes by one.
+ */
 export interface Way {
   readonly when: readonly string[];
   readonly share: readonly string[];
@@ -18,7 +21,10 @@ export const way = (
   change: new Map(Object.entries(change)),
 });
 
-/** A first step, then one of several ways to go on: immediate activities are carried out in the same command. */
+/**
+ * Combines a first step with each of its possible continuations, so that immediate activities happen in the same
+ * command.
+ */
 export function joined(first: Way, next: readonly Way[]): Way[] {
   return next.map(({ when, share, change }) => {
     const sum = new Map(first.change);
@@ -29,8 +35,8 @@ export function joined(first: Way, next: readonly Way[]): Way[] {
 }
 
 /**
- * The node of a slot is declared failed; `taking` when it had not finished taking the slot over, which a repair in
- * place then begins again. Without spares, as many slots wait as nodes are in repair.
+ * Returns the outcomes when a slot's node is declared failed. `taking` is true if the node was still taking over the
+ * slot, which then starts over after an in-place repair. Without spares, the waiting slots equal the nodes in repair.
  */
 export function onDeclared(plant: Plant, of: CountedFault, taking: boolean): Way[] {
   if (of.fault.inPlace) return [way({ [taking ? of.restartingTaking : of.restarting]: 1 })];
@@ -41,19 +47,22 @@ export function onDeclared(plant: Plant, of: CountedFault, taking: boolean): Way
   ];
 }
 
-/** A node is whole again: it takes a slot that waits, or becomes an idle spare. */
+/** Returns the outcomes when a node is repaired: it takes a waiting slot or becomes an idle spare. */
 export function freed(plant: Plant, faults: readonly CountedFault[]): Way[] {
   if (!hasSpares(plant)) return onTaken(plant);
   if (faults.every(({ fault }) => fault.inPlace)) return [way({ sp: 1 })];
   return [...joined(way({ wt: -1 }, ["wt>0"]), onTaken(plant)), way({ sp: 1 }, ["wt=0"])];
 }
 
-/** A node begins to take a slot over. */
+/** Returns the outcomes when a node starts to take over a slot. */
 export function onTaken(plant: Plant): Way[] {
   return plant.takeover.law.kind === "immediate" ? onTakeoverEnd(plant) : [way({ tak: 1 })];
 }
 
-/** A takeover works with the probability of coverage, else a person finishes it; a node that takes up its own again always does. */
+/**
+ * Returns the outcomes when a failover ends. It succeeds with probability `coverage`, and otherwise an operator
+ * completes it. A node that resumes its own slot always succeeds.
+ */
 export function onTakeoverEnd(plant: Plant): Way[] {
   const { coverage, manual, waitsForPerson } = plant.takeover;
   if (coverage === 1 || manual.kind === "immediate" || !(waitsForPerson || hasSpares(plant))) return [way({ act: 1 })];
@@ -61,5 +70,5 @@ export function onTakeoverEnd(plant: Plant): Way[] {
   return coverage === 0 ? [byHand] : [way({ act: 1 }, [], ["c"]), byHand];
 }
 
-/** Are there more nodes than slots? */
+/** Returns whether the cluster has more nodes than slots, that is, has spares. */
 export const hasSpares = ({ classes, slots }: Plant): boolean => classes[0]!.count > slots;

@@ -2,21 +2,24 @@ import type { Law } from "../../kernel/distributions/law.js";
 import { uniform } from "../../kernel/distributions/uniform.js";
 import type { Retries } from "./etcdRetries.js";
 
-/** Patroni beside its PostgreSQL, as its settings make it. */
+/** Timing of a Patroni agent and its PostgreSQL, derived from the settings. */
 export interface Agent {
-  /** From any moment to its next look; each look of the primary's agent renews the lease. */
+  /** Time from a random moment to the next HA loop. Each loop on the primary renews the lease. */
   readonly nextLook: Law;
-  /** What the lease still has from a look on that does not renew it: the last renewal was a loop before. */
+  /** Remaining lease time at the first loop that fails to renew it. The last renewal was one loop earlier. */
   readonly leaseLeft: Law;
-  /** How long it tries to renew before it demotes its database, seconds. */
+  /** Seconds for which the agent tries to renew the lease before it demotes its database. */
   readonly retryTimeout: number;
-  /** What it does out of reach of etcd, for each pause it can draw, one as probable as the other. */
+  /** The retry schedules while etcd is unreachable, one for each possible jitter value, all equally likely. */
   readonly retries: readonly Retries[];
-  /** PostgreSQL stops, its last checkpoint included, and accepts no writes. */
+  /** Time for PostgreSQL to stop, including its final checkpoint. It accepts no writes meanwhile. */
   readonly stop: Law;
 }
 
-/** The watch wakes the replica, which takes the key and promotes a caught-up PostgreSQL: measured 0.1 to 0.3 s. */
+/**
+ * Time for the watch to wake a replica, which acquires the leader key and promotes a caught-up PostgreSQL. Measured:
+ * 0.1 to 0.3 s.
+ */
 export const PROMOTION = uniform({ from: 0.1, to: 0.3 });
-/** Starting PostgreSQL in place after a crash with little to replay: measured 2 to 2.7 s. */
+/** Time to restart PostgreSQL in place after a crash with little WAL to replay. Measured: 2 to 2.7 s. */
 export const RESTART = uniform({ from: 2, to: 2.7 });

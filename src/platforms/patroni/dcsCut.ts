@@ -10,18 +10,18 @@ import { LEASE_SCAN, type Lease } from "../shared/incident/lease.js";
 import { type Agent, PROMOTION, RESTART } from "./agent.js";
 import { JITTERS, LEAST_ATTEMPT, PAUSE, type Retries } from "./etcdRetries.js";
 
-/** What the primary's database does. */
+/** State of the primary's database. */
 const Primary = { SERVING: 0, STOPPING: 1, STANDBY: 2, PROMOTING: 3 } as const;
 
 interface CutWorld extends World {
   readonly primary: Int32Array;
-  /** 1 once a replica serves in its place. */
+  /** 1 once a replica serves in the primary's place. */
   readonly replaced: Int32Array;
-  /** 1 while the primary reaches its DCS. */
+  /** 1 while the primary can reach the DCS. */
   readonly linked: Int32Array;
-  /** 1 once the leader key has run out. */
+  /** 1 once the leader key has expired. */
   readonly keyGone: Int32Array;
-  /** Which pause the agent drew, and how many packets it has sent. */
+  /** Index of the retry pause that the agent drew, and the number of packets it has sent. */
   readonly pause: Int32Array;
   readonly sent: Int32Array;
 }
@@ -56,16 +56,20 @@ const ACTIVITIES = [
 const value = "value" as const;
 const FIELDS = { primary: value, replaced: value, linked: value, keyGone: value, pause: value, sent: value };
 
-/** Until an agent in vain search of its DCS finds that it is back: it connects, waits a second, connects: assumed. */
+/**
+ * Time for an agent that lost its DCS to notice that it is back. Assumed: it connects, waits a second and connects
+ * again.
+ */
 const SEEN = uniform({ from: 0, to: 2 });
 const EQUALLY = new Array<number>(JITTERS).fill(1 / JITTERS);
 
 /**
- * The link between a healthy primary and its DCS is cut for `lasts` seconds; replicas and clients reach both. At its next
- * look the agent tries to renew its lease, packet by packet. When it gives up it demotes its database: it stops it and starts
- * it as a standby, whether or not the DCS is back by then. Once it sees the DCS, and while the key is still its own, it
- * promotes it again; when the lease has run out before, a replica takes over. The service is down from the demotion on.
- * DETECTED is the agent's own connection timing out.
+ * Builds the incident in which the link between a healthy Patroni primary and its DCS is cut for `faultDuration`
+ * seconds, while replicas and clients reach both. In its next HA loop, the agent tries to renew its lease, modeled
+ * packet by packet. When it gives up, it demotes its database (stops it and restarts it as a standby), even if the DCS
+ * is back by then. If it reaches the DCS while it still holds the leader key, it promotes the database again. If the
+ * lease expires first, a replica takes over. The service is down from the demotion on. `DETECTED` marks the timeout of
+ * the agent's existing connection.
  * Sources: Patroni 3.0 to 4.1, patroni/ha.py (_run_cycle, _handle_dcs_error, demote, process_healthy_cluster),
  * patroni/dcs/etcd3.py (_update_leader, KVCache).
  */
@@ -76,7 +80,7 @@ export function dcsCut(
 ): Model<CutWorld> {
   const layout = layOut([{ name: "cluster", size: 1, fields: FIELDS }]);
 
-  /** The agent's next packet, or its giving up. */
+  /** Schedules the agent's next packet, or the moment it gives up. */
   function sendNext(world: CutWorld, declare: Declare): void {
     declare.start(Activity.SEND, 0, until(retries[world.pause[0]!]!, world.sent[0]!));
   }
@@ -100,7 +104,7 @@ export function dcsCut(
     declare.start(Activity.PAUSE, 0, deterministic({ value: pause }));
   }
 
-  /** The lease is renewed in time, and nobody but the agent noticed; or the key is another's. */
+  /** Renews the lease without any outage, or demotes the database if the leader key is already lost. */
   function reached(world: CutWorld, declare: Declare): void {
     if (world.keyGone[0] === 1) return demote(world, declare);
     keepKey(declare);
@@ -117,7 +121,7 @@ export function dcsCut(
     declare.start(Activity.STOPPED, 0, stop);
   }
 
-  /** A standby whose key is still its own is promoted as soon as it can renew it. */
+  /** Promotes the demoted primary again if it still holds the leader key. */
   function renewed(world: CutWorld, declare: Declare): void {
     if (world.primary[0] !== Primary.STANDBY || world.keyGone[0] === 1) return;
     world.primary[0] = Primary.PROMOTING;
@@ -179,7 +183,7 @@ export function dcsCut(
   });
 }
 
-/** From the packet before, or the beginning, to packet `next` or the end. */
+/** Returns the time from the previous packet (or the start) to packet `next`, or to giving up after the last one. */
 function until({ sends, givesUpAt }: Retries, next: number): Law {
   return lasting((sends[next]?.at ?? givesUpAt) - (sends[next - 1]?.at ?? 0));
 }

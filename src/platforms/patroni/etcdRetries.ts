@@ -1,34 +1,44 @@
-/** One packet of an agent that tries to renew its lease: should the link be there, this is what comes of it. */
+/**
+ * One packet sent by an agent that is trying to renew its lease. Its phase determines what happens if the link is up.
+ */
 interface Send {
-  /** Seconds since the agent began. */
+  /** Seconds since the agent's first attempt. */
   readonly at: number;
-  /** What it belongs to: the connection it had, the first round of others, the list of members, the last round. */
+  /**
+   * The existing connection, the first round over the other members, the request for the member list, or the last
+   * round.
+   */
   readonly of: "connection" | "round" | "members" | "lastRound";
 }
 
+/** When a Patroni agent that cannot reach etcd sends its packets, and when it gives up. */
 export interface Retries {
-  /** Ascending; those of a connection or a round renew the lease. */
+  /** The packets in time order. All except requests for the member list renew the lease. */
   readonly sends: readonly Send[];
-  /** Seconds since it began after which an agent that reached nobody demotes its database. */
+  /** Seconds after the first attempt at which an agent that has reached no member demotes its database. */
   readonly givesUpAt: number;
 }
 
-/** TCP sends what is not acknowledged again after 0.2 s, and twice as long each time (RFC 6298; Linux TCP_RTO_MIN). */
+/**
+ * Send times of an unacknowledged TCP segment: retransmitted after 0.2 s, with the timeout doubling each time (RFC
+ * 6298; Linux TCP_RTO_MIN).
+ */
 const AGAIN = [0, 0.2, 0.6, 1.4, 3, 6.2, 12.6, 25.4, 51];
-/** The same of a first packet: after 1 s (RFC 6298, 2.1). */
+/** Send times of an unanswered SYN, which is first retransmitted after 1 s (RFC 6298, 2.1). */
 const SYN_AGAIN = [0, 1, 3, 7, 15, 31, 63];
-/** No attempt is made with less time than this, seconds. */
+/** Patroni makes no attempt with fewer seconds left than this. */
 export const LEAST_ATTEMPT = 1;
-/** The shortest pause between rounds, and by how many hundredths of a second it can be longer. */
+/** The shortest pause between retry rounds in seconds, and the number of possible jitter values, 0.01 s apart. */
 export const PAUSE = 0.1;
 export const JITTERS = 81;
 
 /**
- * How Patroni tries to renew its lease in etcd while every packet vanishes. It goes through all `members` of etcd, its own
- * connection first, each with its share of `retryTimeout`; then it asks all of them for the list of members, whatever
- * time that takes; then it pauses, and goes round again if a second is left. So it gives up after 5/6 of retry_timeout
- * (one member) to twice as long (a short one). `pause` is the pause drawn, 0.1 to 0.9 s; all times are seconds.
- * Source: Patroni 3.0 to 4.1, patroni/dcs/etcd.py (_calculate_timeouts, _do_http_request, api_execute,
+ * Returns the packets that Patroni sends to renew its lease in etcd while all of them are dropped. It tries all
+ * `members`, starting with its existing connection, and gives each a share of `retryTimeout`. It then asks every member
+ * for the member list, however long that takes, pauses, and starts another round if a second is left. So it gives up
+ * after between 5/6 of retry_timeout (one member) and twice that timeout (if it is short). `pause` is the drawn pause,
+ * 0.1 to 0.9 s. All times are in seconds.
+ * Sources: Patroni 3.0 to 4.1, patroni/dcs/etcd.py (_calculate_timeouts, _do_http_request, api_execute,
  * _get_machines_list), patroni/utils.py (Retry).
  */
 export function etcdRetries(retryTimeout: number, members: number, pause: number): Retries {
@@ -51,11 +61,11 @@ export function etcdRetries(retryTimeout: number, members: number, pause: number
   return { sends, givesUpAt: now };
 }
 
-/** The same for each pause that can be drawn, one as probable as the other. */
+/** Returns Patroni's retry schedule for each possible pause. All are equally likely. */
 export const retriesWith = (retryTimeout: number, members: number): Retries[] =>
   Array.from({ length: JITTERS }, (_, drawn) => etcdRetries(retryTimeout, members, PAUSE + drawn / 100));
 
-/** How many members are tried within a time, how long each attempt may take, and how many a member gets. */
+/** Returns how many members are tried within `time`, the timeout of each attempt, and the attempts per member. */
 function shares(members: number, time: number): { members: number; attempt: number; tries: number } {
   const asked = Math.min(members, Math.floor(time / LEAST_ATTEMPT));
   if (asked < 1) return { members: 0, attempt: 0, tries: 0 };

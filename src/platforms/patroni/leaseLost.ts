@@ -9,19 +9,22 @@ import type { Lease } from "../shared/incident/lease.js";
 import { type Agent, PROMOTION, RESTART } from "./agent.js";
 
 export interface LeaseWorld extends World {
-  /** 1 once the service is back. */
+  /** 1 once the service is restored. */
   readonly serving: Int32Array;
-  /** 1 while a cut-off primary still accepts writes. */
+  /** 1 while a partitioned primary still accepts writes. */
   readonly oldWrites: Int32Array;
   /** 1 once the leader key is gone. */
   readonly keyGone: Int32Array;
-  /** 1 once it has demoted itself. */
+  /** 1 once the old primary has demoted itself. */
   readonly demoted: Int32Array;
 }
 
 export const isDemoted = ({ demoted }: LeaseWorld): boolean => demoted[0] === 1;
 
-/** Before it takes the key it asks every member how far it is, at most this long (patroni/ha.py fetch_node_status). */
+/**
+ * Before acquiring the leader key, a replica asks every member for its WAL position, with this timeout (patroni/ha.py
+ * fetch_node_status).
+ */
 const HEALTH_CHECK_TIMEOUT = deterministic({ value: 2 });
 
 const Activity = {
@@ -47,7 +50,10 @@ const ACTIVITIES = [
   "sessionEnd",
 ];
 
-/** The primary, its agent or its host is struck, and the lease ends with it or is given back. */
+/**
+ * Builds the incident in which a Patroni primary, its agent or its host fails, and the leader key expires or is
+ * released.
+ */
 export function leaseLost(agent: Agent, { overdue, sessionEnds }: Lease, fault: FaultKind): Model<LeaseWorld> {
   const { nextLook, leaseLeft, retries, stop } = agent;
   const layout = layOut([
@@ -67,7 +73,7 @@ export function leaseLost(agent: Agent, { overdue, sessionEnds }: Lease, fault: 
     if (cutOff) declare.start(Activity.DEMOTE, 0, givingUp);
   }
 
-  /** By its lease or by its session, whichever ends first. */
+  /** Handles the loss of the leader key, by lease expiry or by the end of its session, whichever comes first. */
   function keyGone(world: LeaseWorld, declare: Declare): void {
     world.keyGone[0] = 1;
     for (const other of [Activity.LEASE_END, Activity.SCAN, Activity.SESSION_END]) declare.cancel(other, 0);

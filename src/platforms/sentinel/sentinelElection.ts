@@ -7,26 +7,26 @@ import type { Declare } from "../../kernel/model.js";
 import type { Absence } from "../shared/incident/absences.js";
 import { Group, NOBODY, type SentinelWorld } from "./sentinelWorld.js";
 
-/** The number of the activity at whose end the replica accepts writes. */
+/** Index of the Sentinel activity at whose end the promoted replica accepts writes. */
 export const PROMOTE = 4;
 
-/** The candidate's ticks after its votes: elected, replica selected, SLAVEOF NO ONE sent. */
+/** The candidate's ticks after receiving its votes: 1 = elected, 2 = replica selected, 3 = SLAVEOF NO ONE sent. */
 const SELECTED = 2;
 const COMMAND_SENT = 3;
-/** Until a replica told so accepts writes: measured. */
+/** Time from SLAVEOF NO ONE until the replica accepts writes. Measured. */
 const PROMOTION = deterministic({ value: 0.016 });
-/** SENTINEL_MAX_DESYNC: a failover counts as begun up to so many seconds later than it did. */
+/** SENTINEL_MAX_DESYNC: the random offset added to the recorded start time of a failover. */
 const DESYNC = uniform({ from: 0, to: 1 });
-/** SENTINEL_ELECTION_TIMEOUT: a candidate waits no longer for its votes. */
+/** SENTINEL_ELECTION_TIMEOUT: the longest a candidate waits for its votes. */
 const LONGEST_ELECTION = 10;
-/** Who is back is connected to at the next try: one is made every SENTINEL_PING_PERIOD. */
+/** Time until the others reconnect to a restarted sentinel. They retry every SENTINEL_PING_PERIOD. */
 const RECONNECT = uniform({ from: 0, to: 1 });
-/** A replica whose link to its master ends in silence says so after repl-timeout, 60 s unless configured. */
+/** A replica reports the link to an unresponsive master as down after repl-timeout, 60 s by default. */
 const SILENCE = 60;
 
 const Activity = { COUNTED: 0, UNWON: 1, FREE: 2, RECONNECTED: 3, STALE: 4 } as const;
 
-/** What the model goes by, seconds among it. */
+/** The settings that the Sentinel model uses. Times are in seconds. */
 export interface SentinelRules {
   readonly sentinels: number;
   readonly quorum: number;
@@ -36,17 +36,17 @@ export interface SentinelRules {
 }
 
 /**
- * How a sentinel that sees the master objectively down comes to do the failover, and what happens when it cannot: it needs the votes
- * of a majority of all sentinels there are, and of as many as agree. With too few it waits, up to ten seconds, for one to come
- * back; then it gives up. Whoever voted, for itself or for another, begins no failover for twice `failover-timeout`
- * from then; one that was started anew meanwhile is not held by that. But a replica whose link to the master was gone for longer
- * than ten times down-after when a sentinel found the master down is none that it promotes: its failover is broken off.
+ * Sentinel's leader election, by which a sentinel that sees the master as ODOWN is authorized to fail over. It needs
+ * votes from a majority of all sentinels, and at least `quorum`. With too few, it waits up to ten seconds for a
+ * sentinel to return, and then aborts. A sentinel that has voted, for itself or another, starts no failover for twice
+ * `failover-timeout`, unless it has been restarted since. If a replica's link to the master had been down for more than
+ * ten times down-after when a sentinel saw SDOWN, that sentinel does not promote it and aborts its failover.
  * Source: redis 7.0 src/sentinel.c (sentinelStartFailoverIfNeeded, sentinelVoteLeader, sentinelFailoverWaitStart,
- * sentinelGetLeader, sentinelSelectSlave); held against real daemons in test/platforms/membersAway.test.ts.
+ * sentinelGetLeader, sentinelSelectSlave). Validated against real daemons in test/platforms/memberAbsences.test.ts.
  */
 export class SentinelElection {
   readonly first: number;
-  /** The number after that of its last activity. */
+  /** The index after the election's last activity. */
   readonly end: number;
   readonly majority: number;
   readonly activities = [
@@ -81,17 +81,20 @@ export class SentinelElection {
     if (absences.length > 0) this.start(declare, Activity.STALE, 0, this.untilStale);
   }
 
-  /** Are there votes enough, or will there be? */
+  /** Returns whether enough voters are running or will return. */
   isPossible(world: SentinelWorld): boolean {
     return this.present(world) + world.expected[0]! >= this.needed;
   }
 
-  /** Has a sentinel nothing to do for a long time, because it is barred and no candidate? */
+  /**
+   * Returns whether a sentinel has nothing to do for a long time, because it may not start a failover and is not the
+   * candidate.
+   */
   isIdle(world: SentinelWorld, self: number): boolean {
     return world.barred[self] === 1 && world.candidate[0] !== self;
   }
 
-  /** Are those that a candidate reaches, itself included, enough? */
+  /** Returns whether a candidate reaches enough voters, including itself. */
   isWon(world: SentinelWorld, self: number): boolean {
     let votes = 0;
     for (let voter = 0; voter < this.able; voter++) {
@@ -100,7 +103,10 @@ export class SentinelElection {
     return votes >= this.needed;
   }
 
-  /** A sentinel stands for election: all whom it reaches vote for it, and are barred like itself. */
+  /**
+   * Starts a campaign. Every sentinel that the candidate reaches votes for it and, like the candidate, may not start
+   * another failover for a while.
+   */
   stand(world: SentinelWorld, declare: Declare, self: number): void {
     declare.mark(Mark.CAMPAIGN, self);
     world.waits[0] = this.isWon(world, self) ? 0 : 1;
@@ -112,7 +118,7 @@ export class SentinelElection {
     }
   }
 
-  /** The candidate's next tick. */
+  /** Advances the failover by one tick of the candidate. */
   proceed(world: SentinelWorld, declare: Declare, self: number): void {
     if (world.waits[0] === 1) {
       if (!this.isWon(world, self)) return;
@@ -126,7 +132,7 @@ export class SentinelElection {
     else if (world.steps[0] === COMMAND_SENT) declare.start(PROMOTE, 0, PROMOTION);
   }
 
-  /** @returns whether the sentinel has to look after the master again. */
+  /** @returns whether the sentinel must resume monitoring the master. */
   fire(activity: number, subject: number, world: SentinelWorld, declare: Declare): boolean {
     switch (activity - this.first) {
       case Activity.COUNTED:
@@ -158,7 +164,10 @@ export class SentinelElection {
     if (world.candidate[0] === member) this.giveUp(world, declare, member);
   }
 
-  /** Who only stood still kept its connections; to one that was started anew the others connect at their next try. */
+  /**
+   * Handles a sentinel's return. A frozen one kept its connections. The others reconnect to a restarted one at their
+   * next attempt.
+   */
   comes(world: SentinelWorld, declare: Declare, member: number, keptConnections: boolean): void {
     world.here[member] = 1;
     world.expected[0]!--;

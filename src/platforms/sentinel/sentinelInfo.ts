@@ -8,27 +8,28 @@ import type { Declare } from "../../kernel/model.js";
 import { EQUALLY, FIRST_TICKS, STRUCK, TICKS } from "./sentinelTimer.js";
 import { Group, type SentinelWorld } from "./sentinelWorld.js";
 
-/** The least between two INFOs of a replica, in force once its master is objectively down, or gone as the replica says. */
+/** The shortest INFO period, used once the master is ODOWN or the replica reports its master link as down. */
 const CLOSE = 1;
-/** From an INFO to the first tick after that. */
+/** Time from an INFO to the first tick after `FAST_PERIOD`, for each timer period. */
 const CLOSE_TICKS = FIRST_TICKS.map((law) => shifted({ by: CLOSE, law }));
 const recently = uniform({ from: 0, to: CLOSE });
-/** A replica tells for how many whole seconds its link has been gone; 0 is none. */
+/** A replica reports its link downtime in whole seconds, and 0 means that the link is up. */
 const LINK_GONE = deterministic({ value: 1 });
 
 const Activity = { AGAIN: 0, DUE: 1, LINK_GONE: 2, HELLO: 3 } as const;
 const Choice = { RECENT: 0, TICK: 1 } as const;
 
-/** Where its activities and choices begin among those of the whole. */
+/** Indexes of the first activity and the first choice within the whole model. */
 interface First {
   readonly activity: number;
   readonly choice: number;
 }
 
 /**
- * How the sentinels learn that the replica they told to is master: by INFO alone, which each asks it every ten seconds,
- * and every second once they agree that the master is down or the replica says so. The one that does the failover then
- * has the new address; its next tick tells the others, who announce `+switch-master`. Those whom clients ask know it then.
+ * Models how sentinels learn that the chosen replica has become master. They learn it only from INFO, which each sends
+ * every ten seconds, or every second once the master is ODOWN or the replica reports its link as down. The failover
+ * leader then has the new address. At its next tick it tells the others, which publish `+switch-master`, and from then
+ * on clients get the new address.
  * Source: redis 7.0 src/sentinel.c (sentinelSendPeriodicCommands, sentinelRefreshInstanceInfo,
  * sentinelForceHelloUpdateForMaster, sentinelGetCurrentMasterAddress, sentinelProcessHelloMessage).
  */
@@ -44,7 +45,7 @@ export class InfoOfReplica {
     { name: "info tick", group: Group.SENTINEL },
   ];
   private readonly first: First;
-  /** Share of the time in which the last INFO is recent. */
+  /** Fraction of the time in which the last INFO is less than `FAST_PERIOD` old. */
   private readonly recent: number;
   private readonly rest: Law;
   private readonly due: Law;
@@ -52,8 +53,10 @@ export class InfoOfReplica {
   private readonly others: boolean;
 
   /**
-   * `period`: seconds between INFOs while all is well; `linkDrops`: the replicas lose their master at once; `others`: there
-   * are some to be told. @throws RangeError when INFO is asked more often than the close watch does.
+   * @param period seconds between INFOs in normal operation.
+   * @param linkDrops whether the replicas lose their master link at once.
+   * @param hasPeers whether there are other sentinels to notify.
+   * @throws RangeError if `period` is shorter than `FAST_PERIOD`.
    */
   constructor(first: First, period: number, linkDrops: boolean, others: boolean) {
     if (!(period >= CLOSE)) throw new RangeError(`infoPeriod (${period} s) must be at least ${CLOSE} s`);
@@ -65,7 +68,7 @@ export class InfoOfReplica {
     this.others = others;
   }
 
-  /** The last INFO of each was any time ago within the period. */
+  /** Starts each sentinel at a random phase of its INFO period. */
   begin(world: SentinelWorld, declare: Declare, able: number): void {
     if (this.linkDrops) this.start(declare, Activity.LINK_GONE, 0, LINK_GONE);
     for (let self = 0; self < able; self++) {
@@ -75,7 +78,7 @@ export class InfoOfReplica {
     }
   }
 
-  /** Nobody will ever promote the replica. */
+  /** Stops polling, for when the replica will never be promoted. */
   stop(declare: Declare, able: number): void {
     for (let self = 0; self < able; self++) {
       declare.cancel(this.first.activity + Activity.AGAIN, self);
@@ -83,7 +86,7 @@ export class InfoOfReplica {
     }
   }
 
-  /** The master is objectively down to the candidate: in the same tick it asks, unless it just did. */
+  /** Sends INFO in the tick in which the candidate sees ODOWN, unless it has just sent one. */
   watchClosely(world: SentinelWorld, declare: Declare): void {
     const self = world.candidate[0]!;
     if (world.recent[self] === 0) this.ask(world, declare, self);

@@ -1,38 +1,50 @@
 import { type Layout, layOut, type World } from "../../kernel/world.js";
 import { createIncidentWorld } from "../shared/incident/incidentModel.js";
 
-/** What a sentinel holds of the master. */
+/** A sentinel's view of the master's state. */
 export const View = { TRUSTS: 0, PING_DUE: 1, UNANSWERED: 2, OVERDUE: 3, DOWN: 4 } as const;
 export const Group = { MASTER: 0, SENTINEL: 1, PAIR: 2, ABSENCE: 3 } as const;
 export const NOBODY = -1;
 
 export interface SentinelWorld extends World {
   readonly served: Int32Array;
-  /** The sentinel that does the failover, and its ticks since. */
+  /** The sentinel that leads the failover, and its ticks since the election. */
   readonly candidate: Int32Array;
   readonly steps: Int32Array;
-  /** 1 while the candidate waits for votes; 1 once replicas have been without a master too long for one who learns of it now. */
+  /**
+   * `waits` is 1 while the candidate waits for votes. `stale` is 1 once the replicas have been without a master too
+   * long for a sentinel that sees SDOWN only now.
+   */
   readonly waits: Int32Array;
   readonly stale: Int32Array;
-  /** Members that are away and will be back. */
+  /** Number of sentinels that are down and will return. */
   readonly expected: Int32Array;
-  /** 1 when the replicas say that the link to their master is gone: they count whole seconds. */
+  /** 1 once the replicas report their master link as down. They count in whole seconds. */
   readonly linkGone: Int32Array;
   readonly view: Int32Array;
-  /** Of each sentinel: 1 while it runs; while the others reach it; while it may not stand for election; that it promotes nobody. */
+  /**
+   * Flags per sentinel: it is running (`here`), the others reach it (`linked`), it may not start a failover (`barred`),
+   * and it finds the replicas too stale to promote (`late`).
+   */
   readonly here: Int32Array;
   readonly linked: Int32Array;
   readonly barred: Int32Array;
   readonly late: Int32Array;
-  /** Of sentinels i and j, at i·n + j: j has told i that it agrees; j has answered within the ask period. */
+  /** For sentinels i and j, at index i·n + j: j has told i that it agrees, and j has replied within the ask period. */
   readonly agrees: Int32Array;
   readonly answered: Int32Array;
-  /** Of each sentinel's INFO of the replica to be promoted: asked within the second; the answer said that its master is gone. */
+  /**
+   * Per sentinel: it sent INFO to the chosen replica within the last second, and the reply reported the master link as
+   * down.
+   */
   readonly recent: Int32Array;
   readonly reported: Int32Array;
 }
 
-/** The master, n sentinels, what each sentinel knows of each other, and the absences of some of them. */
+/**
+ * Returns the state layout for the master, `n` sentinels, what each knows about each other, and the given number of
+ * absences.
+ */
 export function sentinelLayout(n: number, absences: number): Layout {
   const asker = Int32Array.from({ length: n * n }, (_, pair) => Math.floor(pair / n));
   return layOut([
@@ -67,7 +79,7 @@ export function sentinelLayout(n: number, absences: number): Layout {
   ]);
 }
 
-/** Everybody trusts the master. */
+/** Creates the initial state, in which all sentinels see the master as up. */
 export function newSentinelWorld(layout: Layout, cells?: Int32Array): SentinelWorld {
   const world = createIncidentWorld<SentinelWorld>(layout, cells);
   world.candidate[0] = NOBODY;

@@ -9,32 +9,36 @@ import { InfoOfReplica } from "./sentinelInfo.js";
 import { EQUALLY, FIRST_TICKS, STRUCK, TICKS, TO_NEXT_TICK } from "./sentinelTimer.js";
 import { Group, NOBODY, newSentinelWorld, type SentinelWorld, sentinelLayout, View } from "./sentinelWorld.js";
 
-/** SENTINEL_PING_PERIOD: the longest there is between two PINGs, seconds. */
+/** SENTINEL_PING_PERIOD: the longest interval between two PINGs, in seconds. */
 const PING_PERIOD = 1;
-/** SENTINEL_ASK_PERIOD: who has answered is not asked again so soon. */
+/** SENTINEL_ASK_PERIOD: a sentinel that has replied is not asked again within this time. */
 const ASK_PERIOD = deterministic({ value: 1 });
-/** SENTINEL_TILT_PERIOD: a sentinel whose clock has jumped by more than two seconds does nothing for so long, but votes. */
+/**
+ * SENTINEL_TILT_PERIOD: a sentinel whose clock has jumped by more than two seconds does nothing but vote for this long.
+ */
 const TILT = deterministic({ value: 30 });
 
 /**
- * While a PING stays unanswered ticks change nothing, so all but those of the last second are passed over: after a
- * second of them (13 periods, each its own draw) the timer is anywhere in a period, as if it had been struck at random.
+ * Ticks change nothing while a PING is unanswered, so only those of the last second are simulated. After a second of
+ * ticks (13 independently drawn periods), the timer is at a random phase.
  */
 const WATCHFUL = 1;
 
 const Activity = { TICK: 0, PING: 1, DOWN_AFTER: 2, ASK_AGAIN: 3, PROMOTE, WAKE: 5 } as const;
 const Choice = { PERIOD: 0, PING_WAITS: 1 } as const;
-/** The activities and choices of INFO come after these. */
+/** The activities and choices of INFO polling start at these indexes. */
 const FIRST_OF_INFO = { activity: 6, choice: 2 } as const;
 
-/** The next tick, at a moment that has nothing to do with the timer. */
+/** Schedules the next tick, from a moment that is independent of the timer. */
 function tickSomewhen(declare: Declare, self: number): void {
   declare.start(Activity.TICK, self, FIRST_TICKS[declare.choose(Choice.PERIOD, self, STRUCK)]);
 }
 
 /**
- * `able` sentinels see the fault, the last ones do not; `linkDrops`: their connections end with it, so that each sends a PING anew;
- * `absences`: sentinels that are away meanwhile.
+ * Builds the incident in which sentinels detect a failed master and fail over.
+ * @param reachable how many sentinels, counted from the first, observe the fault.
+ * @param linkDrops whether the fault closes their connections, so that each sends a new PING.
+ * @param absences sentinels that are down during the incident.
  */
 export function watching(
   settings: SentinelRules,
@@ -55,7 +59,9 @@ export function watching(
   const isDisturbed = absences.length > 0;
   const away = new Absences(election.end, Group.ABSENCE, absences);
 
-  /** sentinelHandleRedisInstance, in its order: PING, subjectively down, objectively down, failover, ask. */
+  /**
+   * Runs one tick in the order of sentinelHandleRedisInstance: PING, SDOWN, ODOWN, failover, ask the other sentinels.
+   */
   function tick(world: SentinelWorld, declare: Declare, self: number): void {
     if (world.view[self] === View.PING_DUE) {
       world.view[self] = View.UNANSWERED;
@@ -80,7 +86,7 @@ export function watching(
       else return;
       world.candidate[0] = self;
       info.watchClosely(world, declare);
-      // Its own vote counts at once, those of others at its next tick.
+      // The candidate's own vote counts at once, and the others' votes at its next tick.
       world.steps[0] = election.majority === 1 ? 1 : 0;
     } else if (world.candidate[0] === self) election.proceed(world, declare, self);
   }
@@ -95,7 +101,7 @@ export function watching(
     }
   }
 
-  /** What a sentinel that goes was about to do is not done; it holds nothing of the master when it is back. */
+  /** Cancels the pending work of a sentinel that goes down. It remembers nothing about the master when it returns. */
   function goes({ member }: Absence, world: SentinelWorld, declare: Declare): void {
     if (member >= able) return;
     declare.mark(Mark.MEMBER_GONE, member);
@@ -107,7 +113,10 @@ export function watching(
     if (!election.isPossible(world)) info.stop(declare, able);
   }
 
-  /** One that was killed starts anew; one that was frozen sees that time has jumped, and votes but does nothing for a while (TILT). */
+  /**
+   * Handles a sentinel's return. A killed one restarts. A frozen one sees its clock jump and enters TILT mode, in which
+   * it only votes.
+   */
   function comes({ member, kind }: Absence, world: SentinelWorld, declare: Declare): void {
     if (member >= able) return;
     declare.mark(Mark.MEMBER_BACK, member);
@@ -174,7 +183,7 @@ export function watching(
       tick(world, declare, subject);
       if (passedOver && waitedFor === View.PING_DUE) return declare.start(Activity.WAKE, subject, passedOver);
       const hasSeen = world.view[subject] === View.DOWN;
-      // Nobody can ever be elected, or not for a long time: the timers go on for nothing.
+      // Stop ticking if no leader can be elected, or not for a long time.
       if (hasSeen && (!election.isPossible(world) || election.isIdle(world, subject))) return;
       declare.start(Activity.TICK, subject, TICKS[declare.choose(Choice.PERIOD, subject, EQUALLY)]);
     },

@@ -20,9 +20,9 @@ const FINALIZE_WAIT = deterministic({ value: POLL });
 /** leaderConnectDelayDuringRetryMs (Learner.java). */
 const CONNECT_RETRY = deterministic({ value: 0.1 });
 /**
- * Processing, some milliseconds each: a notification, closing a follower down, starting a leader or a follower,
- * synchronising. Assumed, and set to the level and the 5 % of late elections seen in 40 kills of ZooKeeper 3.8.0 with
- * three servers on one machine; they depend on no setting.
+ * Processing times, a few milliseconds each: a notification, shutting down a follower, starting a leader or a follower,
+ * and syncing. They are assumed, and tuned to the typical time and the 5% of late elections seen in 40 kills of
+ * ZooKeeper 3.8.0 with three servers on one machine. No setting affects them.
  */
 const NOTIFICATION = uniform({ from: 0.001, to: 0.003 });
 const CLOSE_DOWN = uniform({ from: 0.015, to: 0.018 });
@@ -30,12 +30,12 @@ const LEADER_START = uniform({ from: 0.005, to: 0.015 });
 const FOLLOWER_START = uniform({ from: 0, to: 0.002 });
 const SYNC = uniform({ from: 0.02, to: 0.05 });
 
-/** The connection to the leader is gone: every server closes down its follower first. */
+/** Handles the loss of the connection to the leader. Every server first shuts down its follower. */
 export function sessionsEnded(world: ZooWorld, declare: Declare): void {
   for (let server = 0; server < world.state.length; server++) declare.start(ZooActivity.NOTICE, server, CLOSE_DOWN);
 }
 
-/** A server begins to look for a leader and proposes itself. */
+/** Puts a server into the LOOKING state, in which it first votes for itself. */
 export function looks(world: ZooWorld, declare: Declare, server: number): void {
   world.state[server] = ZooState.LOOKING;
   world.patience[server] = 1;
@@ -44,9 +44,9 @@ export function looks(world: ZooWorld, declare: Declare, server: number): void {
 }
 
 /**
- * A vote arrives. A server that still follows drops it: so a better server that looked first is not heard until it
- * repeats itself a poll later, the second mode. A better vote is adopted and passed on; a quorum begins the last wait,
- * and any vote starts the wait anew.
+ * Handles an incoming vote. A server that is still FOLLOWING drops it, so a better candidate that started first is not
+ * heard until it resends one poll later. This causes the distribution's second mode. A better vote is adopted and
+ * broadcast. A quorum starts the finalize wait, and any vote restarts the wait.
  */
 export function voteArrived(world: ZooWorld, declare: Declare, link: number, majority: number): void {
   const servers = world.state.length;
@@ -63,7 +63,7 @@ export function voteArrived(world: ZooWorld, declare: Declare, link: number, maj
   poll(world, declare, server);
 }
 
-/** Silence: the end of the last wait, or time to repeat the vote and be twice as patient. */
+/** Handles a poll that received no vote: ends the finalize wait, or resends the vote and doubles the timeout. */
 export function polled(world: ZooWorld, declare: Declare, server: number): void {
   if (world.state[server] === ZooState.FINALISING) {
     decided(world, declare, server);
@@ -74,7 +74,7 @@ export function polled(world: ZooWorld, declare: Declare, server: number): void 
   poll(world, declare, server);
 }
 
-/** A follower finds its leader, or tries again while that one does not listen yet. */
+/** Connects a follower to its leader, or retries if the leader is not listening yet. */
 export function connected(world: ZooWorld, declare: Declare, server: number, majority: number): void {
   if (world.state[world.proposal[server]] !== ZooState.LISTENING) {
     declare.start(ZooActivity.CONNECT, server, CONNECT_RETRY);
@@ -84,7 +84,7 @@ export function connected(world: ZooWorld, declare: Declare, server: number, maj
   if (world.joined[0] + 1 === majority) declare.start(ZooActivity.SYNC, 0, SYNC);
 }
 
-/** A quorum has the new epoch: the leader says so and serves. */
+/** Restores the service once a quorum has accepted the new epoch. */
 export function synchronised(world: ZooWorld, declare: Declare): void {
   world.serving[0] = 1;
   declare.mark(Mark.DETECTED, 0);

@@ -2,17 +2,23 @@ import { type Layout, layOut, type World } from "../../kernel/world.js";
 
 export const ZooState = { FOLLOWING: 0, LOOKING: 1, FINALISING: 2, DECIDED: 3, LISTENING: 4 } as const;
 
-/** The servers left, ranked by their newest transaction and then their id: the last one wins an election. */
+/**
+ * State of the surviving ZooKeeper servers, ranked by their latest transaction and then by id. The last one wins an
+ * election.
+ */
 export interface ZooWorld extends World {
-  /** Servers that follow the new leader. */
+  /** Number of servers that follow the new leader. */
   readonly joined: Int32Array;
   readonly serving: Int32Array;
   readonly state: Int32Array;
-  /** Whom the server proposes. */
+  /** The candidate that the server currently votes for. */
   readonly proposal: Int32Array;
-  /** How many first polls of silence it bears before it repeats its vote: 1, 2, 4… */
+  /** The server's backoff: it resends its vote after 1, 2, 4… times the initial poll timeout. */
   readonly patience: Int32Array;
-  /** link = sender × servers + receiver: the vote under way, and 1 + the vote the receiver counts (0 = none). */
+  /**
+   * Per link (sender × servers + receiver): the vote in flight, and 1 + the vote that the receiver has counted (0 =
+   * none).
+   */
   readonly sent: Int32Array;
   readonly counted: Int32Array;
 }

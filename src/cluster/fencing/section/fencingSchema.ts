@@ -2,7 +2,7 @@ import { z } from "zod";
 import { law } from "../../../input/distributions/lawNotation.js";
 import { block, count, share } from "../../../input/document/fields.js";
 
-/** How a lost node is made sure to be off: `fencing:`. */
+/** Schema of the `fencing:` section, which says how the cluster makes sure that a lost node is off. */
 export const fencing = block({
   delay: law
     .optional()

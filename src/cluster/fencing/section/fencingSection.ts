@@ -12,7 +12,7 @@ import { fencing as schema, type WrittenFencing } from "./fencingSchema.js";
 
 type Whole = { readonly fencing?: FencingSpec | undefined };
 
-/** `fencing:` of a scenario: how a lost node is made sure to be off. */
+/** The `fencing:` section of a scenario, which says how the cluster makes sure that a lost node is off. */
 export const fencing = section({
   schema,
   reads: ["node", "nodeClasses", "quorum", "network"],
@@ -24,7 +24,7 @@ export const fencing = section({
   delays: ({ fencing: asked }: Whole) => (asked ? [asked.reboot, ...(asked.success < 1 ? [asked.confirm] : [])] : []),
 });
 
-/** What the checks of fencing read of a scenario. */
+/** The scenario fields that fencing validation reads. */
 export interface FencingDocument {
   readonly fencing?: WrittenFencing | undefined;
   readonly quorum?: WrittenQuorum | undefined;
@@ -39,10 +39,13 @@ function failsWithFindings({ fencing }: FencingDocument, named: readonly string[
   });
 }
 
-/** What only a shot has, from the decision to the last attempt. */
+/** The keys that apply only to a fence device, not to a watchdog. */
 const OF_A_SHOT = ["delay", "delayIfServing", "action", "success", "attempts", "failsWith"] as const;
 
-/** A watchdog acts on the loss of quorum, and is relied on after a time that must be the longer one. */
+/**
+ * Checks that a watchdog can act, which needs a quorum that can be lost, and that the others wait longer than its
+ * timeout.
+ */
 function watchdogFindings({ fencing, quorum, network }: FencingDocument): Finding[] {
   if (fencing === undefined) return [];
   const { watchdog, watchdogWait } = fencing;
@@ -71,7 +74,7 @@ function watchdogFindings({ fencing, quorum, network }: FencingDocument): Findin
   return found;
 }
 
-/** How a validated scenario makes sure that lost nodes are off; undefined when it does not. */
+/** Builds the fencing spec of a validated scenario, or returns undefined if it has no fencing. */
 function fencingOf(fencing: WrittenFencing | undefined, { defaults, manual }: Ground): FencingSpec | undefined {
   if (fencing === undefined) return undefined;
   if (fencing.watchdog !== undefined) return selfFencing(fencing, defaults, manual);
@@ -89,7 +92,7 @@ function fencingOf(fencing: WrittenFencing | undefined, { defaults, manual }: Gr
   };
 }
 
-/** Watchdogs instead of a fence device: nothing is shot, so nothing of a shot matters. */
+/** Builds the spec for watchdog self-fencing, in which the fence device's settings have no effect. */
 function selfFencing(fencing: WrittenFencing, defaults: Defaults, manual: () => Law): FencingSpec {
   const none = lawOf("immediate");
   return {

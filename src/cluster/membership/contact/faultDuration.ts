@@ -2,7 +2,8 @@ import type { Activity, Choice } from "../../../kernel/assembly/part.js";
 import type { WireSpec } from "../../network/networkSpec.js";
 
 /**
- * Starts the repair of a wire, a port or a partition. If its faults are divided by their outcome on a platform, that is drawn first.
+ * Starts the repair of a link, switch, port or partition. If its faults are split by their outcome on a platform, the
+ * outcome is drawn first.
  * @returns the index of the timelines that the platform follows, if an outcome was drawn.
  */
 export function startRepair(repair: Activity, draw: Choice, subject: number, wire: WireSpec): number | undefined {

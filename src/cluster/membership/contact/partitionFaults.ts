@@ -4,7 +4,7 @@ import { drawSides, isDrawn, type Sides } from "../../network/partitions.js";
 import { type GroupsBench, withGroups } from "../groupsBench.js";
 import { startRepair } from "./faultDuration.js";
 
-/** Partitions that come and go though the wires work: by law, or because an experiment says so. */
+/** Mechanism for network partitions that occur while all links work, either at random or injected by an experiment. */
 export const partitions: ClusterPart = {
   name: "partitions",
   origins: ({ membership }) =>
@@ -33,9 +33,9 @@ export const partitions: ClusterPart = {
       }),
       activities: { divide: { of: "partition", clock: true }, heal: { of: "partition" } },
       choices: {
-        /** Which of the nodes left does a partition put apart? */
+        /** Which of the remaining nodes the partition separates. */
         side: { of: "partition" },
-        /** Does it outlast the platform's timeouts? */
+        /** Whether the partition outlasts the platform's timeouts. */
         partitionOutcome: { of: "partition" },
       },
       bind(clusterBench) {
@@ -74,7 +74,7 @@ export const partitions: ClusterPart = {
   },
 };
 
-/** A partition comes, with the sides it always has or with new ones. */
+/** Starts a partition, with its fixed sides or with newly drawn ones. */
 function divided(bench: GroupsBench, side: Choice, partition: number, timelines: number | undefined): void {
   const { cluster, membership, state, signals } = bench;
   const kind = membership.partitions[partition]!;
@@ -89,20 +89,20 @@ function divided(bench: GroupsBench, side: Choice, partition: number, timelines:
   signals.contactTurned(timelines);
 }
 
-/** It goes; sides that were drawn are forgotten, so that what is the same again looks the same. */
+/** Ends a partition. Drawn sides are cleared, so that equivalent states are identical. */
 function healed(bench: GroupsBench, partition: number): void {
   bench.state.partitionOn[partition] = 0;
   if (isDrawn(bench.membership.partitions[partition]!)) putApart(bench, partition, []);
   bench.signals.contactTurned();
 }
 
-/** Writes who stands on which side of a partition; nobody, unless `sides` says so. */
+/** Writes each node's side of a partition. Nodes missing from `sides` are unaffected. */
 function putApart({ cluster, membership, state }: GroupsBench, partition: number, sides: Sides): void {
   const { length } = membership.partitions;
   for (let node = 0; node < cluster.nodes; node++) state.sides[node * length + partition] = sides[node] ?? 0;
 }
 
-/** In a new world the partitions that always have the same sides have them from the start, and everybody knows. */
+/** Initializes the sides of the partitions that have fixed sides, and makes them known to the nodes. */
 function placeSides(bench: GroupsBench): void {
   const { plan, struck } = bench.membership;
   for (const [p, { sides }] of (plan.network.partitions ?? []).entries()) {

@@ -7,18 +7,18 @@ import { noteTurned } from "../../node/turned.js";
 import { Mark, Role } from "../../vocabulary.js";
 import { type GroupsBench, withGroups } from "../groupsBench.js";
 
-/** A node that is down, and one whose heartbeats are watched. */
+/** Monitoring states of a node: it is down, or its heartbeats are monitored. */
 const DOWN = 0;
 const WATCHED = 1;
 
 interface Suspicion extends GroupsBench {
   readonly suspect: Activity;
   readonly hear: Activity;
-  /** None where heartbeats are played one by one. */
+  /** Undefined if heartbeats are simulated individually. */
   readonly laws: SuspicionSpec | undefined;
 }
 
-/** Living nodes that are taken for dead because their heartbeats get lost. */
+/** Mechanism for false suspicion: live nodes are declared dead because their heartbeats are lost. */
 export const suspicion: ClusterPart = {
   name: "suspicion",
   origins: ({ membership }) =>
@@ -39,7 +39,7 @@ export const suspicion: ClusterPart = {
         { name: "suspects", size: 1, fields: { count: "label" } },
       ],
       activities: {
-        /** A living node is taken for dead; it is heard again. */
+        /** A live node is suspected, and its heartbeat is received again. */
         suspect: { of: "watch", clock: true },
         hear: { of: "watch" },
       },
@@ -66,8 +66,8 @@ export const suspicion: ClusterPart = {
 };
 
 /**
- * A node that has come to work is watched from now on, one that has stopped is no more. Where heartbeats get lost, a living
- * node is taken for dead after a while; where they are played one by one, these say when.
+ * Starts monitoring a node that has come up, and stops monitoring one that has gone down. Under heartbeat loss, a live
+ * node is suspected after a random time. If heartbeats are simulated individually, they determine when.
  */
 function watchNode(own: Suspicion, node: NodeId): void {
   const watched = own.state.watch[node]!;
@@ -81,7 +81,7 @@ function watchNode(own: Suspicion, node: NodeId): void {
   }
 }
 
-/** What the others take a node for is part of how it stands with them. */
+/** Sets a node's monitoring state and marks the node for reevaluation. */
 function turn({ state, nodes }: Suspicion, node: NodeId, to: number): void {
   const { watch, suspects } = state;
   suspects[0]! += +(to === SUSPECTED) - +(watch[node] === SUSPECTED);
@@ -89,11 +89,11 @@ function turn({ state, nodes }: Suspicion, node: NodeId, to: number): void {
   noteTurned(nodes.turned, node);
 }
 
-/** One that fails while it is taken for dead is still taken for dead, until the others are done with it. */
+/** Returns whether a node failed while suspected. It stays suspected until the others have handled its failure. */
 const staysDead = ({ state, nodes }: Suspicion, node: NodeId): boolean =>
   state.watch[node] === SUSPECTED && nodes.role[node] === Role.LOST;
 
-/** So many heartbeats of a living node were lost in a row that the others take it for dead: it stands alone. */
+/** Suspects a live node after too many consecutive lost heartbeats, which puts it in a group of its own. */
 function suspected(own: Suspicion, node: NodeId): void {
   const { laws, hear, mark } = own;
   turn(own, node, SUSPECTED);
@@ -101,7 +101,7 @@ function suspected(own: Suspicion, node: NodeId): void {
   if (laws) hear.start(node, laws.heard);
 }
 
-/** Its heartbeats are watched from now on, for the first time or because one is received again: it was not dead. */
+/** Starts monitoring a node's heartbeats, for the first time or after a false suspicion has cleared. */
 function beginWatch(own: Suspicion, node: NodeId, which: "first" | "again"): void {
   const { laws, suspect } = own;
   turn(own, node, WATCHED);

@@ -5,7 +5,7 @@ import { type GroupsBench, withGroups } from "../groupsBench.js";
 import type { Membership } from "../membership.js";
 import { startRepair } from "./faultDuration.js";
 
-/** Links, switches and the nodes' ports, which fail and are mended. */
+/** Mechanism for the failure and repair of links, switches and node ports. */
 export const wires: ClusterPart = {
   name: "wires",
   origins: ({ membership }) => (membership ? originsOf(membership.network) : []),
@@ -33,14 +33,14 @@ export const wires: ClusterPart = {
         ...(ports > 0 ? [{ name: "network card", fault: "nic", count: ports }] : []),
       ],
       activities: {
-        /** A link or a switch fails; it works again. */
+        /** A link or switch fails, and is repaired. */
         cut: { of: "wire", clock: true },
         mend: { of: "wire" },
-        /** A node's port on a ring fails; it works again. */
+        /** A node's port on a ring fails, and is repaired. */
         unplug: { of: "port", clock: true },
         plug: { of: "port" },
       },
-      /** Does the fault outlast the platform's timeouts? */
+      /** Whether the fault outlasts the platform's timeouts. */
       choices: { wireOutcome: { of: "wire" }, portOutcome: { of: "port" } },
       bind(clusterBench) {
         const bench = withGroups(clusterBench);
@@ -87,14 +87,17 @@ export const wires: ClusterPart = {
   },
 };
 
-/** What fails of a network is hardware, as nodes are. */
+/** Returns the downtime origins of a network. Its faults are in the same disruption class as node failures. */
 const originsOf = ({ links, switch: hasSwitches, nic }: NetworkSpec): Origin[] =>
   [...(links.length > 0 ? ["link"] : []), ...(hasSwitches ? ["switch"] : []), ...(nic ? ["nic"] : [])].map((name) => ({
     name,
     disruption: "node",
   }));
 
-/** A wire or a port fails or works again, which may change who reaches whom; a path that was not needed is missed by nobody. */
+/**
+ * Marks a link, switch or port as down or up, which may change connectivity. The loss of a redundant path goes
+ * unnoticed.
+ */
 function turn(
   { mark, signals }: GroupsBench,
   down: Int32Array,
@@ -107,7 +110,7 @@ function turn(
   signals.contactTurned(timelines);
 }
 
-/** Links by the racks they join, switches by their rack: the numbers of those that are alike. */
+/** Returns the indexes of identical links and switches, grouped under a name made from their racks. */
 function wiresByName({ topology, plan }: Membership): { name: string; fault: string; wires: number[] }[] {
   const rack = (place: number) => plan.network.racks[place % topology.racks]!.name;
   const nameOf = topology.wires.map(({ kind, from, to }) =>

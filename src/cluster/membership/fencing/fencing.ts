@@ -11,27 +11,32 @@ import { type GroupsBench, withGroups } from "../groupsBench.js";
 const { LOST, BROKEN } = Role;
 
 interface Fencing extends GroupsBench {
-  /** Those that are aimed or shot at. */
+  /** The nodes for which fencing is pending or in progress. */
   readonly targets: Few;
   readonly spec: FencingSpec;
   readonly aim: Activity;
   readonly fence: Activity;
   readonly confirm: Activity;
   readonly attempt: Choice;
-  /** Of each node: how far its fencing has come (`Shot`), attempts that failed, 0 or 1 + the origin because of which. */
+  /**
+   * Per node: its `FencingStage`, the number of failed attempts, and 0 or 1 + the origin of the fault that caused the
+   * fencing.
+   */
   readonly shot: Int32Array;
   readonly tries: Int32Array;
   readonly blame: Int32Array;
-  /** One cell: nodes whose fencing is under way. */
+  /** One cell: the number of nodes being fenced. */
   readonly open: Int32Array;
-  /** Weights of an attempt: it works, it does not. */
+  /** Probabilities that an attempt succeeds and that it fails. */
   readonly odds: readonly number[];
 }
 
-/** How a group makes sure that a node it has lost is off before it takes over what that node did. */
+/**
+ * Mechanism for fencing (STONITH): a group makes sure that a lost node is off before it takes over that node's work.
+ */
 export const fencing: ClusterPart = {
   name: "fencing",
-  /** Being switched off by others: the node boots again by itself. */
+  /** The fault of being fenced, after which the node reboots automatically. */
   faults({ membership }) {
     const reboot = membership?.fencing?.reboot;
     return reboot ? [{ name: "fencing", disruption: "node", detection: reboot, repair: reboot, needsCrew: false }] : [];
@@ -42,12 +47,12 @@ export const fencing: ClusterPart = {
     return {
       fields: { node: { shot: "value", tries: "value", blame: "value" }, whole: { shots: "label" } },
       activities: {
-        /** The delay before a fencing shot is over; the attempt ends; a person has made sure. */
+        /** The fencing delay ends, a fence action ends, and an operator confirms that the node is off. */
         aim: { of: "node", reaction: true },
         fence: { of: "node", reaction: true },
         confirm: { of: "node" },
       },
-      /** Does an attempt at fencing work? 0 yes, 1 no. */
+      /** Whether a fence action succeeds: 0 = yes, 1 = no. */
       choices: { fencing: { of: "node" } },
       bind(bench) {
         const shot = bench.view("node", "shot");
@@ -79,7 +84,7 @@ export const fencing: ClusterPart = {
   },
 };
 
-/** Groups decide which of the nodes they have lost must be off; of others nobody wants that any more, or nobody is left who could do it. */
+/** Starts fencing the nodes that the groups want off, and cancels it for nodes that no remaining group wants off. */
 function aimAt(own: Fencing, wanted: ReadonlySet<NodeId>, origin: OriginId): void {
   const { shot, targets, open } = own;
   for (const node of targets.all(open[0]!)) if (!wanted.has(node)) callOff(own, node);
@@ -98,7 +103,7 @@ function takeAim({ spec, nodes, aim, shot, blame, open }: Fencing, node: NodeId,
   aim.start(node, spec.watchdog?.wait ?? delay);
 }
 
-/** A shot that was fired goes on. */
+/** Cancels fencing, unless the fence action has already been issued. */
 function callOff(own: Fencing, node: NodeId): void {
   if (own.shot[node] === Shot.FIRED) return;
   own.aim.cancel(node);
@@ -118,7 +123,10 @@ function fire({ spec, shot, fence }: Fencing, node: NodeId): void {
   fence.start(node, spec.action);
 }
 
-/** An attempt ends: the node is off, or it is tried again, or, after the last attempt, a person is asked. */
+/**
+ * Handles the end of a fence action: the node is off, the action is retried, or after the last attempt an operator is
+ * called.
+ */
 function fenceEnded(own: Fencing, node: NodeId): void {
   const { spec, nodes, membership, attempt, odds, tries } = own;
   const fault = nodes.fault[node]!;
@@ -131,8 +139,8 @@ function fenceEnded(own: Fencing, node: NodeId): void {
 }
 
 /**
- * The others have waited for the watchdog of a node: without quorum, or dead, it is off by now. One that has quorum too will
- * not switch itself off; then a person is asked.
+ * Handles the end of the wait for a node's watchdog. A dead or inquorate node is off by now. A node that also has
+ * quorum does not self-fence, so an operator is called.
  */
 function relyOnWatchdog(own: Fencing, node: NodeId): void {
   if (own.nodes.role[node]! >= LOST || own.state.may[node] === 0) return switchedOff(own, node);
@@ -145,7 +153,7 @@ function askPerson({ spec, shot, confirm }: Fencing, node: NodeId): void {
   confirm.start(node, spec.confirm);
 }
 
-/** The node is off, and everybody knows. It boots again if it had not failed. */
+/** Records that a node is off and that all groups know it. It reboots if it had not failed. */
 function switchedOff(own: Fencing, node: NodeId): void {
   const { nodes, work, signals, membership } = own;
   const origin = own.blame[node]! - 1;

@@ -8,13 +8,13 @@ import { Role } from "../../vocabulary.js";
 interface Watchdog extends ClusterBench {
   readonly spec: WatchdogSpec;
   readonly timer: Activity;
-  /** The fault of a node that was switched off. */
+  /** Index of the fault of a fenced node. */
   readonly fenced: FaultId;
-  /** Of each node: 0, or 1 + the origin because of which its watchdog is about to switch it off. */
+  /** Per node: 0, or 1 + the origin of the fault for which its watchdog timer is running. */
   readonly runs: Int32Array;
 }
 
-/** Nodes that lose quorum at work switch themselves off, as SBD does it without a disk. */
+/** Mechanism for self-fencing: a serving node that loses quorum is reset by its watchdog, as with diskless SBD. */
 export const watchdog: ClusterPart = {
   name: "watchdog",
   build({ membership, nodes }) {
@@ -49,8 +49,8 @@ export const watchdog: ClusterPart = {
 };
 
 /**
- * A node without quorum is fed to its watchdog from the moment when it is at work, even if it stops in time; quorum regained
- * calls it off.
+ * Starts the watchdog timer of a node that is working without quorum. It keeps running even if the node stops its
+ * service in time. Regaining quorum cancels it.
  */
 function watch({ spec, nodes, timer, runs }: Watchdog, node: NodeId, may: boolean, works: boolean, origin: OriginId) {
   if (runs[node]! > 0 && (may || nodes.role[node]! >= Role.LOST)) {
@@ -62,7 +62,7 @@ function watch({ spec, nodes, timer, runs }: Watchdog, node: NodeId, may: boolea
   }
 }
 
-/** The watchdog resets its node, which boots again at once; that it is off the others do not know, and rely on when they have waited. */
+/** Resets a node, which reboots at once. The others are not told, and assume that it is off after their wait. */
 function resets({ nodes, work, signals, fenced, runs }: Watchdog, node: NodeId): void {
   signals.workLeft(node, runs[node]! - 1);
   runs[node] = 0;

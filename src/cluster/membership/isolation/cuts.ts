@@ -7,11 +7,11 @@ import { Interruption, type Isolation, isDetected, Reach, Stage } from "./isolat
 import { CUT_KINDS, type CutTimeline } from "./partitionHandling.js";
 
 /*
- * A network cut on a platform, from the fault to the platform's decision. Until the decision the nodes keep their old view of the
- * groups, so nobody takes over. A cut that ends before the point of no return is forgotten.
+ * A network cut on a platform, from the fault to the platform's decision. Until the decision the nodes keep their old
+ * view of the groups, so there is no failover. A cut that ends before the point of no return has no further effect.
  */
 
-/** Binds the handling to a world; null for a cluster without a platform. */
+/** Binds a platform's partition handling to a world. Returns null for a cluster without a platform. */
 export function bindIsolation(bench: GroupsBench): Isolation | null {
   const { handling } = bench.membership.plan;
   if (!handling) return null;
@@ -31,8 +31,8 @@ export function bindIsolation(bench: GroupsBench): Isolation | null {
 }
 
 /**
- * Handles a change of the network. A new cut starts a timeline, unless one is running that will lead to a decision. A repair is known
- * at once.
+ * Handles a change in the network. A new cut starts a timeline, unless one that will lead to a decision is already
+ * running. A repair is known at once.
  * @param set the index of the timelines that a new fault follows, if its outcome has been drawn.
  */
 export function handleNetworkChange(own: Groups, isolation: Isolation, set: number | undefined): void {
@@ -51,7 +51,7 @@ export function handleNetworkChange(own: Groups, isolation: Isolation, set: numb
   }
 }
 
-/** Whether something is down or partitioned that was not at the platform's last decision. */
+/** Returns whether something is down or partitioned that was not at the platform's last decision. */
 function hasNewFault(state: MembershipWorld): boolean {
   const exceeds = (now: Int32Array, known: Int32Array) => now.some((value, i) => value > known[i]!);
   return (
@@ -93,7 +93,10 @@ function detect({ mark, nodes }: Groups, { interruption }: Isolation): void {
   }
 }
 
-/** The platform acts on the network as it is now. Interrupted nodes that are reachable again came back too late. */
+/**
+ * Makes the platform act on the current state of the network. Interrupted nodes that are reachable again have returned
+ * too late.
+ */
 function decide(own: Groups, isolation: Isolation): void {
   const { interruption, reach, stale, handling } = isolation;
   const hadStandby = isolation.total[0] === 0;
@@ -114,23 +117,23 @@ function closeCut({ membership, state }: Groups, { stage, total, reach, knownRea
   regroupNow(membership, state);
 }
 
-/** The timeline of the cut that is under way, or that was decided this very moment. */
+/** Returns the timeline of the cut that is in progress or has just been decided. */
 const currentTimeline = ({ timelines, timeline }: Isolation): CutTimeline | undefined =>
   timeline[0] === 0 ? undefined : timelines[timeline[0]! - 1];
 
-/** Whether the platform will act on the current cut even if the network comes back now. */
+/** Returns whether the platform will act on the current cut even if the network recovers now. */
 export const isPastNoReturn = (isolation: Isolation): boolean =>
   isolation.stage[0] === Stage.COMMITTED ||
   (isolation.stage[0] !== Stage.NONE && currentTimeline(isolation)!.outcome === "lasting");
 
-/** Whether the platform made its decision this very moment, and the groups have yet to act on it. */
+/** Returns whether the platform has just made its decision and the groups have not yet acted on it. */
 export const isJustDecided = ({ stage, timeline }: Isolation): boolean => stage[0] === Stage.NONE && timeline[0] !== 0;
 
-/** The time that a standby takes to replace a node that is cut off. */
+/** Returns the time that a standby takes to replace a node that is cut off. */
 export const recoveryTime = (isolation: Isolation): Law =>
   isJustDecided(isolation) ? currentTimeline(isolation)!.recovery : isolation.handling.recovery;
 
-/** Closes the books after the groups have acted: the decided timeline is forgotten, and undetected interruptions are counted. */
+/** Cleans up after the groups have acted: clears a decided timeline and counts the undetected interruptions. */
 export function settleCut({ stage, timeline, undetected, interruption }: Isolation): void {
   if (stage[0] === Stage.NONE) timeline[0] = 0;
   undetected[0] = 0;
@@ -139,8 +142,9 @@ export function settleCut({ stage, timeline, undetected, interruption }: Isolati
 }
 
 /**
- * Works out which nodes the clients can reach. Clients are on the side of a partition that has the most votes. If the sides are equal,
- * they lose the one that the fault names; if it names none, as when the link between two equal rooms fails, they reach both.
+ * Determines which nodes the clients can reach. Clients are on the side of a partition that has the most votes. On a
+ * tie they lose the side that the fault names. If it names none, as when the link between two equal rooms fails, they
+ * reach both.
  */
 function updateReach(bench: GroupsBench, reach: Int32Array): void {
   const { membership, state } = bench;
@@ -172,7 +176,7 @@ function isPluggedIn({ membership: { topology }, state }: GroupsBench, node: num
   return false;
 }
 
-/** Whether a current partition names this node as the one that is cut off from the rest. */
+/** Returns whether an active partition names this node as the one that is cut off from the rest. */
 function isSingledOut({ membership: { partitions, struck, plan }, state }: GroupsBench, node: number): boolean {
   for (let partition = 0; partition < partitions.length; partition++) {
     if (state.partitionOn[partition] === 0 || plan.network.partitions?.[partition - struck]?.isBetweenRacks) continue;

@@ -11,8 +11,9 @@ const { ACTIVE, STOPPED, RIVAL } = Role;
 const { NONE, UNDETECTED, DETECTED, RESUMING, DEMOTED, REPLACED } = Interruption;
 
 /**
- * Makes a working node follow the platform: it serves nobody from the moment it is cut off, and carries on when it is reachable again,
- * unless it has been replaced. Returns false if the network has nothing to do with this node, so that the quorum rules apply.
+ * Applies the platform's partition behavior to a working node. It stops serving when it is cut off, and resumes when it
+ * is reachable again unless it has been replaced. Returns false if the network does not affect this node, so that the
+ * quorum rules apply.
  */
 export function followPlatform(
   own: Groups,
@@ -67,7 +68,9 @@ function carryOn(own: Groups, isolation: Isolation, node: NodeId): void {
   restart(own, isolation, node);
 }
 
-/** Nobody replaced the node, so it starts the service again itself. It has all the data, so nothing can go wrong or be lost. */
+/**
+ * Restarts the service on a node that was not replaced. It has all the data, so the restart cannot fail or lose writes.
+ */
 function restart({ cluster, work, signals }: Groups, { interruption, handling }: Isolation, node: NodeId): void {
   interruption[node] = NONE;
   work.unfinished[node] = 0;

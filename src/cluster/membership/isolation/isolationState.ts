@@ -4,30 +4,33 @@ import type { CutTimeline, PartitionHandling } from "./partitionHandling.js";
 /** Whether clients, and any arbiter outside the cluster, can reach a node. */
 export const Reach = {
   REACHABLE: 0,
-  /** On the losing side of a partition. Whatever else is on that side still reaches it. */
+  /** On the losing side of a partition. Other hosts on that side can still reach it. */
   CUT_OFF: 1,
-  /** It has no working port and switch on any ring. */
+  /** No ring has both a working port and a working switch for it. */
   UNPLUGGED: 2,
 } as const;
 
-/** Why a node that was serving holds its slot without serving it, and so what happens when it is reachable again. */
+/**
+ * Why a node that was serving holds its slot without serving it, which determines what happens when it is reachable
+ * again.
+ */
 export const Interruption = {
   NONE: 0,
-  /** The platform has not detected the cut. The node can carry on where it was. */
+  /** The platform has not detected the cut. The node can resume where it stopped. */
   UNDETECTED: 1,
-  /** The platform has detected the cut, but the node can still carry on. */
+  /** The platform has detected the cut, but the node can still resume. */
   DETECTED: 2,
   /** The network is back, and the node and its clients are reconnecting. */
   RESUMING: 3,
-  /** The node has stopped itself, and must start again if nobody replaces it. */
+  /** The node has demoted itself, and must restart its service if it is not replaced. */
   DEMOTED: 4,
-  /** The network came back after the point of no return: a standby takes over anyway. */
+  /** The network recovered after the point of no return, so a standby takes over anyway. */
   REPLACED: 5,
 } as const;
 
-/** How far the platform is with the current cut (see `CutTimeline`). */
+/** How far the platform has progressed in handling the current network cut (see `PartitionFailoverTiming`). */
 export const Stage = {
-  /** There is no cut that the platform has yet to act on. */
+  /** No cut is waiting for the platform to act. */
   NONE: 0,
   UNDETECTED: 1,
   /** Detected, but there is no failover if the network comes back now. */
@@ -36,7 +39,7 @@ export const Stage = {
   COMMITTED: 3,
 } as const;
 
-/** The state, activities and choices that a cluster has in addition when a platform handles its network faults. */
+/** The additional state, activities and choices of a cluster whose network faults are handled by a platform. */
 export const ISOLATION = {
   groups: [
     { name: "cut", size: 1, fields: { stage: "value", timeline: "value", total: "value", undetected: "label" } },
@@ -48,24 +51,27 @@ export const ISOLATION = {
     /** An interrupted node serves again. */
     resumes: { of: "node", reaction: true },
   },
-  /** Which class of timelines does this cut follow? */
+  /** Which class of timelines this cut follows. */
   choices: { cutTimeline: { of: "whole" } },
 } as const satisfies Omit<Owned, "name"> & { nodeFields: unknown };
 
-/** Views of the cells that `ISOLATION` declares. */
+/** Views of the cells that `PARTITION_STATE_DECLARATIONS` declares. */
 export interface IsolationState {
-  /** Per node, a `Reach`: as it is, and as of the platform's last decision. */
+  /** Per node: its `ClientReachability` now, and as of the platform's last decision. */
   readonly reach: Int32Array;
   readonly knownReach: Int32Array;
-  /** Per node, an `Interruption`. */
+  /** Per node: its `IsolatedNodePauseState`. */
   readonly interruption: Int32Array;
-  /** Per node: 1 while it is cut off and believes that it is a primary. */
+  /** Per node: 1 while it is cut off and still considers itself primary. */
   readonly stale: Int32Array;
-  /** One cell each: the `Stage`, 1 + the index of the cut's timeline (0 for none), and the number of undetected interruptions. */
+  /**
+   * One cell each: the `PartitionHandlingStage`, 1 + the index of the cut's timeline (0 for none), and the number of
+   * undetected interruptions.
+   */
   readonly stage: Int32Array;
   readonly timeline: Int32Array;
   readonly undetected: Int32Array;
-  /** One cell: 1 if the current cut left no node reachable, so that there was nobody to fail over to. */
+  /** One cell: 1 if the current cut left no node reachable, so that there was no failover target. */
   readonly total: Int32Array;
 }
 
@@ -80,7 +86,7 @@ export interface Isolation extends IsolationState {
   readonly sets: readonly { readonly offset: number; readonly shares: readonly number[] }[];
 }
 
-/** Whether the platform has detected every cut that there is. */
+/** Returns whether the platform has detected all current cuts. */
 export const isDetected = ({ stage }: IsolationState): boolean =>
   stage[0] === Stage.NONE || stage[0] === Stage.DETECTED;
 

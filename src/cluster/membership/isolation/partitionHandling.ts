@@ -7,8 +7,8 @@ export const CUT_KINDS = ["partition", "linkDown"] as const;
 export type CutKind = (typeof CUT_KINDS)[number];
 
 /**
- * What a primary does while it is cut off: it `stops` (or is fenced) before another node serves, it `keepsWriting` until the network is
- * back, or it `stopsWithoutQuorum`, that is, when and if the cluster's quorum rules stop it.
+ * What a primary does while it is cut off: it `stops` (or is fenced) before another node serves, it `keepsWriting`
+ * until the network recovers, or it `stopsWithoutQuorum`, that is, only if the cluster's quorum rules stop it.
  */
 export type OldPrimary = "stops" | "keepsWriting" | "stopsWithoutQuorum";
 
@@ -27,7 +27,10 @@ export interface CutTimeline {
   readonly commitsFirst: boolean;
   /** Time from the later moment until another node serves. */
   readonly recovery: Law;
-  /** Set where the outcome was drawn with the fault: a `brief` one ends before the platform acts, a `lasting` one does not. */
+  /**
+   * Set if the outcome was drawn with the fault: a `brief` fault ends before the platform acts, and a `lasting` one
+   * does not.
+   */
   readonly outcome?: "brief" | "lasting" | undefined;
 }
 
@@ -35,25 +38,31 @@ export interface CutTimeline {
 export interface PartitionHandling {
   /** The platform's name, for the event log. */
   readonly platform: string;
-  /** Sets of timelines, of which a cut follows one: first those of `CUT_KINDS`, then those that the network's wires refer to. */
+  /**
+   * Sets of timelines, of which a cut follows one: first those of `NODE_DISCONNECTION_KINDS`, then those that the
+   * network's faults refer to.
+   */
   readonly timelines: readonly (readonly CutTimeline[])[];
-  /** The network in force, with the outcomes of its faults and the platform's time to reconcile two writers. */
+  /** The effective network, with the outcomes of its faults and the platform's time to reconcile two writers. */
   readonly network: NetworkSpec;
   /** False if the platform never moves work away from a node that is cut off. */
   readonly failsOver: boolean;
   /** Time from the decision to fail over until another node serves, over all timelines. */
   readonly recovery: Law;
-  /** Time for a primary that stopped itself to serve again, if nobody replaced it; absent if that is the cluster's takeover time. */
+  /**
+   * Time for a self-demoted primary to serve again if it was not replaced. Absent if that is the cluster's failover
+   * time.
+   */
   readonly restart?: Law | undefined;
   /** Time from the end of a cut that caused no failover until the service is back, by whether the cut had been detected. */
   readonly resumption: { readonly undetected: Law; readonly detected: Law };
   readonly oldPrimary: OldPrimary;
-  /** The quorum in force; absent where the architecture brings its own. */
+  /** The effective quorum. Absent if the architecture defines its own. */
   readonly quorum?: QuorumSpec | undefined;
   /** True if something outside the nodes decides who serves: a lock service, a control plane, a load balancer. */
   readonly hasArbiter: boolean;
-  /** What the results assume, as a note beside them. */
+  /** A note on the assumptions, shown next to the results. */
   readonly note: string;
-  /** What the user should know about these results before relying on them. */
+  /** What the user should know before relying on these results. */
   readonly warnings: readonly { readonly code: string; readonly text: string }[];
 }

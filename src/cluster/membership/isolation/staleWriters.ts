@@ -6,13 +6,14 @@ import { isJustDecided } from "./cuts.js";
 import { Interruption, type Isolation, Reach, Stage } from "./isolationState.js";
 
 /*
- * Split brain on a platform that does not fence. A node that is cut off and believes that it is a primary is "stale". Clients on the
- * other side no longer reach it, so it serves no slot. Once another node is promoted, it is a second writer and has the role RIVAL.
+ * Split-brain on a platform that does not fence. A node that is cut off and still considers itself primary is "stale".
+ * Clients on the other side cannot reach it, so it serves no slot. Once another node is promoted, it is a second writer
+ * with the role `RIVAL_WRITER`.
  */
 
 const { IDLE, ACTIVE, TAKING, MANUAL, RIVAL } = Role;
 
-/** Updates the stale nodes after an event: which are new, which begin to stop, and which rejoin. */
+/** Updates the stale nodes after an event: which become stale, which begin to stop, and which rejoin. */
 export function updateStaleWriters(own: Groups, isolation: Isolation, why: OriginId): void {
   const { stale, reach, handling } = isolation;
   if (handling.oldPrimary === "stops") return;
@@ -44,7 +45,10 @@ export function markSecondWriters(own: Groups, isolation: Isolation): void {
   }
 }
 
-/** Without an arbiter, a side that believes it may act promotes a standby of its own, although the primary is alive elsewhere. */
+/**
+ * Without an arbiter, a side that believes it may act promotes its own standby, although the primary is alive
+ * elsewhere.
+ */
 function promoteCutOffStandbys({ nodes, state, gates }: Groups, { stale, reach, handling }: Isolation): void {
   if (handling.hasArbiter || !handling.failsOver || gates.canFence()) return;
   const { seenGroup, may } = state;
@@ -54,7 +58,10 @@ function promoteCutOffStandbys({ nodes, state, gates }: Groups, { stale, reach, 
   }
 }
 
-/** A node without any network gets no writes. It still counts where its data diverges for good, and has to be reconciled. */
+/**
+ * Returns whether a stale node counts as a writer. One without any network gets no writes, but still counts if its data
+ * diverges permanently and must be reconciled.
+ */
 const canWrite = ({ membership }: Groups, { reach }: Isolation, node: NodeId): boolean =>
   reach[node] === Reach.CUT_OFF || membership.plan.network.resync.kind !== "immediate";
 
@@ -63,7 +70,7 @@ function mustStop({ membership, state }: Groups, { handling, knownReach }: Isola
   return state.may[node] === 0 || (handling.hasArbiter && knownReach[node] !== Reach.REACHABLE);
 }
 
-/** A stale node has stopped writing because it has no quorum. */
+/** Stops a stale node from writing because it has no quorum. */
 export function stopStaleWriter(own: Groups, isolation: Isolation, node: NodeId): void {
   endStaleness(own, isolation, node);
   if (isolation.interruption[node] === Interruption.DETECTED) isolation.interruption[node] = Interruption.DEMOTED;
@@ -83,7 +90,10 @@ function endStaleness({ nodes, state, stop }: Groups, { stale }: Isolation, node
   if (nodes.role[node] === RIVAL) become(nodes, node, IDLE);
 }
 
-/** Where every node serves: whether a stale node writes while others do, after the platform has acted on the cut. */
+/**
+ * Returns whether a stale node writes alongside others after the platform has acted on the cut. For designs in which
+ * every node serves.
+ */
 export function hasStaleWriter({ nodes }: Groups, { stale, reach, stage }: Isolation): boolean {
   if (stage[0] !== Stage.NONE || nodes.count[ACTIVE] === 0) return false;
   return stale.some((is, node) => is === 1 && reach[node] === Reach.CUT_OFF);

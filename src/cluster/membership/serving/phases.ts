@@ -7,7 +7,10 @@ import { Interruption, type Isolation, isDetected, Stage } from "../isolation/is
 
 const { ACTIVE, LOST, BROKEN, STOPPED, RECONCILING } = Role;
 
-/** Splits downtime as `attribute` does, where what a slot waits for depends on quorum and fencing. */
+/**
+ * Attributes downtime to phases and origins in a partitionable cluster, where a slot may also be waiting for quorum or
+ * fencing.
+ */
 export function attributeInGroups(own: Groups, seconds: number, sums: Float64Array, from: number): true {
   const { nodes, work } = own;
   const share = seconds / (own.cluster.plant.slots - nodes.count[ACTIVE]!);
@@ -30,7 +33,7 @@ export function attributeInGroups(own: Groups, seconds: number, sums: Float64Arr
   return true;
 }
 
-/** What is being done about the slot that a node holds and does not serve. */
+/** Returns the downtime phase of a slot that its holder does not serve. */
 function phaseOf(own: Groups, holder: NodeId): Phase {
   const role = own.nodes.role[holder]!;
   const shot = own.gates.shotAt(holder);
@@ -38,7 +41,7 @@ function phaseOf(own: Groups, holder: NodeId): Phase {
   return shot !== Shot.NONE && role !== LOST ? "failover" : phaseOfRole(own, role);
 }
 
-/** The same where nobody is about to be switched off. */
+/** Returns the downtime phase of a slot from its holder's role, if the holder is not being fenced. */
 function phaseOfRole(own: Groups, role: number): Phase {
   if (role === RECONCILING) return "storage";
   if (role === BROKEN) return own.cluster.hasSpares ? whatNobodyHolds(own) : "capacityLost";
@@ -47,19 +50,19 @@ function phaseOfRole(own: Groups, role: number): Phase {
   return PHASE_OF_ROLE[role] ?? "capacityLost";
 }
 
-/** What a slot waits for whose holder is cut off, or has no quorum, on a platform. */
+/** Returns the downtime phase of a slot whose holder is cut off or has no quorum, on a platform. */
 function phaseOfCut(own: Groups, isolation: Isolation): Phase {
   if (isolation.stage[0] !== Stage.NONE) return isDetected(isolation) ? "failover" : "detection";
   return isolation.interruption.includes(Interruption.RESUMING) ? "restart" : whatNobodyHolds(own);
 }
 
-/** A slot waits for a node, or for a group that may give it one. */
+/** Returns the downtime phase of a slot that waits for a node, or for a quorate group to assign one. */
 function whatNobodyHolds(own: Groups): Phase {
   if (needsQuorum(own) && !hasQuorum(own)) return "quorumLost";
   return own.cluster.plant.load && own.nodes.count[ACTIVE]! > 0 ? "overload" : "capacityLost";
 }
 
-/** Is there a node at work that may serve? */
+/** Returns whether any working node may serve. */
 function hasQuorum(own: Groups): boolean {
   for (let node = 0; node < own.cluster.nodes; node++)
     if (own.nodes.role[node]! < LOST && mayServe(own, node)) return true;

@@ -3,7 +3,10 @@ import { become } from "../../node/nodes.js";
 import { Role } from "../../vocabulary.js";
 import { serve, slotLost } from "../../work/work.js";
 
-/** After two writers met again the service stands still until their data is reconciled. */
+/**
+ * Mechanism for recovery from a split-brain: when two writers reconnect, the service is down until their data is
+ * reconciled.
+ */
 export const reconciling: ClusterPart = {
   name: "reconciling",
   build({ membership }) {

@@ -7,14 +7,14 @@ import { Reach } from "../isolation/isolationState.js";
 
 const { IDLE } = Role;
 
-/** The nodes of a group, by the lowest of them, as it sees itself: among them it looks for a spare. */
+/** Returns the spare candidates within a perceived group, which is identified by its lowest node. */
 export const inGroup = (own: Groups, group: NodeId): Near => ({
   count: (role) => count(own, group, role),
   pick: (role) => leastWornOf(own, group, role, 1)[0] ?? -1,
   alike: (role) => leastWornOf(own, group, role),
 });
 
-/** The nodes that look idle: those that are, or those that failed unseen. */
+/** Returns the nodes with a role that looks idle: truly idle, or failed undetected. */
 const withRole = ({ rosters, nodes }: Groups, role: number): readonly NodeId[] =>
   (role === IDLE ? rosters.idle : rosters.latent).all(nodes.count[role]!);
 
@@ -25,7 +25,7 @@ function count(own: Groups, group: number, role: number): number {
   return found;
 }
 
-/** Of the nodes of a group with a role, and able to work as things are, those with the fewest failed parts. */
+/** Returns the group's usable nodes with the given role that have the fewest failed components. */
 function leastWornOf(own: Groups, group: number, role: number, enough = own.cluster.nodes): NodeId[] {
   const { seenGroup, able } = own.state;
   const { commits } = own.membership.plan.quorum;

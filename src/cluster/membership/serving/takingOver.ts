@@ -12,8 +12,8 @@ import { claimSlot, holderOf, stopServing, vacate } from "./writers.js";
 const { IDLE, STOPPED, LOST, BROKEN, RESTARTING, LATENT } = Role;
 
 /**
- * Each group with quorum looks for slots that none of its nodes serves, has their holders fenced, and takes them over. `origin` is why;
- * −1 = whatever is wrong just now, in a united cluster.
+ * Makes each quorate group find the slots that none of its nodes serves, fence their holders and take them over.
+ * @param origin the cause, or −1 in a converged cluster for whichever fault is ongoing.
  */
 export function takeOver(own: Groups, origin: OriginId): void {
   const { want } = own.membership.room;
@@ -23,7 +23,7 @@ export function takeOver(own: Groups, origin: OriginId): void {
   const groups = isDone ? [] : actingGroups(own);
   const isLooking = own.cluster.hasSpares && groups.length > 0;
   const holders = isLooking ? missedHolders(own, groups) : [];
-  // To find what is wrong takes a look at all nodes; it is needed only where somebody is aimed at anew.
+  // Finding the cause scans all nodes, so do it only if a new node will be fenced.
   const mayAim = canFence && holders.some((node) => own.gates.shotAt(node) === Shot.NONE);
   const why = origin < 0 && mayAim ? standingCause(own) : origin;
   if (want.size > 0) want.clear();
@@ -38,7 +38,7 @@ export function takeOver(own: Groups, origin: OriginId): void {
   own.signals.wantedOff(want, why);
 }
 
-/** Slots that wait are seen to first, by their turn and while anybody is free; then those that are held. */
+/** Claims the waiting slots first, in queue order and while a node is free, and then the held ones. */
 function claimAll(own: Groups, groups: readonly number[], held: readonly SlotId[]): void {
   const claim = (slot: SlotId): void => {
     while (groups.some((group) => claims(own, slot, group)));
@@ -52,7 +52,7 @@ function claimAll(own: Groups, groups: readonly number[], held: readonly SlotId[
   for (const slot of held) claim(slot);
 }
 
-/** Does a node look idle, and is not cut off? */
+/** Returns whether any node looks idle and is not cut off. */
 function isAnyFree({ nodes: { count }, state, rosters }: Groups): boolean {
   const free = count[IDLE]! + count[LATENT]!;
   if (free > state.cutOff[0]!) return true;
@@ -61,8 +61,8 @@ function isAnyFree({ nodes: { count }, state, rosters }: Groups): boolean {
 }
 
 /**
- * Do all nodes there are know one another, and has every slot a node that is not known to be gone, or waits while nobody is free? Then no
- * group misses anybody, or anything that it could take over.
+ * Returns whether no group has anything to take over: all present nodes are in one perceived group, and every slot
+ * either has a holder not declared down or waits with no node free.
  */
 function isAllInHand(own: Groups): boolean {
   const { cluster, nodes, work, state } = own;
@@ -83,7 +83,10 @@ function areOfOneGroup(group: Int32Array): boolean {
   return true;
 }
 
-/** Groups with quorum in which somebody is alive, by their lowest nodes: what the dead of whom nobody knows would do is not done. */
+/**
+ * Returns the quorate groups that have a live node, by their lowest nodes. A group of only undetected dead nodes takes
+ * no action.
+ */
 function actingGroups(own: Groups): number[] {
   const { seenGroup, may, united } = own.state;
   if (united[0] === 1) return [lowestOf(own.state, seenGroup)];
@@ -100,7 +103,7 @@ function actingGroups(own: Groups): number[] {
   return groups;
 }
 
-/** The holders of slots that some group misses, in the order in which they are seen to: by what they are and do. */
+/** Returns the slot holders that some group is missing, in processing order: by role, rack and slot. */
 function missedHolders(own: Groups, groups: readonly number[]): NodeId[] {
   const { slotOf, role, slotsIn } = own.nodes;
   const { rackOf } = own.membership.topology;
@@ -109,22 +112,25 @@ function missedHolders(own: Groups, groups: readonly number[]): NodeId[] {
     if (slotOf[node]! >= 0 && isMissed(own, node, groups)) holders.push(node);
   };
   if (own.state.united[0] === 1) {
-    // Nothing is missed but what is with those that are known to be gone, or cut off.
+    // Only holders that are declared down or cut off can be missing.
     for (const node of own.rosters.broken.all(slotsIn[BROKEN]!)) lookAt(node);
     for (const node of own.rosters.cutOff.all(own.state.cutOff[0]!)) if (role[node] !== BROKEN) lookAt(node);
   } else for (let node = 0; node < slotOf.length; node++) lookAt(node);
-  // Where each is fenced first, nothing hangs on the order.
+  // If every holder is fenced first, the order does not matter.
   if (own.gates.canFence() && !own.membership.plan.quorum.commits) return holders;
   return holders.sort((a, b) => role[a]! - role[b]! || rackOf[a]! - rackOf[b]! || slotOf[a]! - slotOf[b]!);
 }
 
-/** Is there a group that misses what this node holds? */
+/** Returns whether some group is missing this node's slot. */
 function isMissed(own: Groups, holder: NodeId, groups: readonly number[]): boolean {
   for (const group of groups) if (!isInHand(own, holder, group)) return true;
   return false;
 }
 
-/** Takes a slot over, if the group misses it, has a node for it, and knows that nobody else serves it, or cannot make sure. */
+/**
+ * Takes over a slot if the group is missing it, has a node for it, and either knows that no other node serves it or has
+ * no way to fence.
+ */
 function claims(own: Groups, slot: SlotId, group: number): boolean {
   const { membership } = own;
   const { commits } = membership.plan.quorum;
@@ -148,12 +154,15 @@ function claims(own: Groups, slot: SlotId, group: number): boolean {
   return true;
 }
 
-/** A leader that hears of a later term steps down. */
+/** Makes a leader that learns of a higher term step down. */
 function yieldLead(own: Groups, holder: NodeId): void {
   if (own.nodes.role[holder] !== STOPPED) stopServing(own, holder, standingCause(own));
 }
 
-/** Does the group see one of its own nodes serve the slot, or about to, or restarted in place with it? */
+/**
+ * Returns whether the group sees one of its own nodes serving the slot, about to serve it, or restarting in place with
+ * it.
+ */
 function isInHand(own: Groups, holder: NodeId, group: number): boolean {
   const { next, seenGroup, may } = own.state;
   const role = own.nodes.role[holder]!;
@@ -169,8 +178,8 @@ function isInHand(own: Groups, holder: NodeId, group: number): boolean {
 }
 
 /**
- * Whether the platform leaves a slot with its holder, whoever misses it: because it never fails over after a cut, or because the holder
- * is still reachable and keeps its lease, its quorum or its head start in fencing.
+ * Returns whether the platform leaves a slot with its holder even if a group is missing it: either it never fails over
+ * after a cut, or the holder is still reachable and keeps its lease, its quorum or its head start in fencing.
  */
 function isLeftAlone({ state, gates }: Groups, { handling, knownReach }: Isolation, holder: NodeId): boolean {
   if (!handling.failsOver) return true;
@@ -178,7 +187,10 @@ function isLeftAlone({ state, gates }: Groups, { handling, knownReach }: Isolati
   return handling.hasArbiter || (handling.oldPrimary === "stops" && !gates.canFence());
 }
 
-/** Where two groups may both act, each wants the other's nodes off, whoever serves: only one can be left. */
+/**
+ * If two groups may both act, makes each fence the other's nodes, regardless of which serves. Only one can survive this
+ * fence race.
+ */
 function wantOpponentsOff(own: Groups, groups: readonly number[]): void {
   const { seenGroup, may } = own.state;
   const { want } = own.membership.room;

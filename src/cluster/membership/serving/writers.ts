@@ -9,18 +9,22 @@ import { Interruption } from "../isolation/isolationState.js";
 const { ACTIVE, TAKING, CLAIMING, RIVAL, IDLE, STOPPED, RECONCILING } = Role;
 
 /*
- * Who serves a slot, or is about to, is a chain: the node that holds it, and by `next` those who claim it too because they
- * cannot know better. Whenever anybody serves the slot, its holder does; another one that serves is a rival.
+ * The nodes that serve or are about to serve a slot form a linked list: its holder, followed through `next` by nodes
+ * that also claim it because they believe the holder is dead. If any node serves the slot, the holder does. Any other
+ * node that serves it is a rival writer.
  */
 
-/** The node that holds a slot; −1 = it waits for one. */
+/** Returns the node that holds a slot, or −1 if the slot is waiting for one. */
 export function holderOf(own: Groups, slot: SlotId): number {
   if (own.work.waitingTurn[slot]! > 0) return -1;
   const last = own.rosters.holder[slot]!;
   return own.nodes.slotOf[last] === slot ? last : own.nodes.slotOf.indexOf(slot);
 }
 
-/** Begins to take a slot over, under `law`, on a node that holds nothing, whatever the present holder is doing. */
+/**
+ * Starts a failover of a slot to a free node, regardless of what the current holder is doing. `distribution` is the
+ * failover time.
+ */
 export function claimSlot(own: Groups, slot: SlotId, node: NodeId, law: Law): void {
   const holder = holderOf(own, slot);
   own.mark(Mark.PROMOTED, node);
@@ -36,10 +40,10 @@ export function claimSlot(own: Groups, slot: SlotId, node: NodeId, law: Law): vo
   if (!isAtWork(own, holder)) replace(own, holder);
 }
 
-/** Does a holder serve, or is it about to? Else it has failed, was stopped, or waits for its data. */
+/** Returns whether a holder serves or is about to. Otherwise it has failed, was stopped or is waiting for its data. */
 const isAtWork = (own: Groups, holder: NodeId): boolean => own.nodes.role[holder]! < STOPPED;
 
-/** The slot goes to the next of the chain; a holder that works has nothing left to do. */
+/** Hands the slot to the next claimant. A holder that is still running becomes idle. */
 function replace(own: Groups, holder: NodeId): void {
   passOn(own, holder);
   const role = own.nodes.role[holder];
@@ -51,7 +55,7 @@ function replace(own: Groups, holder: NodeId): void {
 
 function endInterruption({ isolation, nodes, work }: Groups, node: NodeId): void {
   if (!isolation) return;
-  // Left set, it would double the states of a Markov chain.
+  // Leaving this set would double the states of the Markov chain.
   if (nodes.role[node] === STOPPED) work.unfinished[node] = 0;
   isolation.interruption[node] = Interruption.NONE;
   isolation.resume.cancel(node);
@@ -64,19 +68,19 @@ function append(own: Groups, holder: NodeId, node: NodeId): void {
   next[last] = node;
 }
 
-/** Takes a node that is not the holder out of its chain. */
+/** Removes a node other than the holder from its list of claimants. */
 function unlink(own: Groups, node: NodeId): void {
   const { next } = own.state;
   const before = next.indexOf(node);
-  // A stale writer on a platform is in no chain.
+  // A stale writer on a platform is in no list.
   if (before < 0) return;
   next[before] = next[node]!;
   next[node] = -1;
 }
 
 /**
- * The holder gives its slot to another of the chain: to one that serves it, else to the first. False when there is none;
- * then it keeps it.
+ * Hands the holder's slot to a claimant that serves it, or else to the first one. Returns false, and leaves the slot
+ * with the holder, if there is none.
  */
 function passOn(own: Groups, holder: NodeId): boolean {
   const { next } = own.state;
@@ -99,9 +103,9 @@ function heirOf(own: Groups, holder: NodeId): number {
 }
 
 /**
- * A node gives up what it serves or is about to serve, because it fails, is stopped or is switched off. Its slot passes to
- * another that claims it, if one does, and is lost when nobody goes on serving it; `origin` is then why. Its role is the
- * caller's to change; until then it may still hold the slot.
+ * Makes a node give up the slot that it serves or is about to serve, because it fails, is stopped or is fenced. The
+ * slot passes to another claimant if there is one. If no node keeps serving it, the loss is attributed to `origin`. The
+ * caller must change the node's role, and until then it may still hold the slot.
  */
 export function giveUp(own: Groups, node: NodeId, origin: OriginId): void {
   const role = own.nodes.role[node]!;
@@ -119,7 +123,10 @@ export function giveUp(own: Groups, node: NodeId, origin: OriginId): void {
   passOn(own, node);
 }
 
-/** A group without quorum stops what one of its nodes does. Where nobody else claims the slot, the node keeps it and waits. */
+/**
+ * Stops a node's service because its group has no quorum. If no other node claims the slot, the node keeps it and
+ * waits.
+ */
 export function stopServing(own: Groups, node: NodeId, origin: OriginId): void {
   own.mark(Mark.STOPPED, node);
   giveUp(own, node, origin);
@@ -127,7 +134,10 @@ export function stopServing(own: Groups, node: NodeId, origin: OriginId): void {
   become(own.nodes, node, own.nodes.slotOf[node]! >= 0 ? STOPPED : IDLE);
 }
 
-/** The holder of a slot is known to be off: the slot waits for another node; where every node has a slot, for this one. */
+/**
+ * Releases the slot of a holder that is known to be off, so that it waits for another node. Without spares, it waits
+ * for the same node.
+ */
 export function vacate(own: Groups, node: NodeId): void {
   const { mode, isRestart } = own.cluster.faults[own.nodes.fault[node]!]!;
   if (!isRestart) own.nodes.fault[node] = mode;
@@ -138,7 +148,7 @@ export function vacate(own: Groups, node: NodeId): void {
   own.rosters.waiting.note(slot);
 }
 
-/** It serves: beside the holder, if that one serves too, else in its place. */
+/** Makes a claimant serve: as a rival writer if the holder also serves, and otherwise in the holder's place. */
 export function claimServed(own: Groups, node: NodeId): void {
   const holder = firstOf(own, node);
   become(own.nodes, node, RIVAL);
@@ -159,8 +169,9 @@ function firstOf(own: Groups, node: NodeId): number {
 }
 
 /**
- * Two of a chain are in touch again: the holder goes on, or who is first among them, and the others give up. Where both had
- * written, their data may have to be reconciled; a third one that writes on, out of their reach, serves meanwhile.
+ * Resolves competing claims when claimants reconnect: the holder, or the first of them, continues and the others give
+ * up. If both had written, their data may need reconciliation. A third writer that is still out of their reach serves
+ * meanwhile.
  */
 export function reconcile(own: Groups, holder: NodeId, origin: OriginId): void {
   const { next, seenGroup } = own.state;

@@ -7,9 +7,9 @@ import { Role } from "../../vocabulary.js";
 import { withGroups } from "../groupsBench.js";
 
 /**
- * Votes of a replicated state machine that looks after its own members, as Consul's servers do: once a change has lasted for a while,
- * those with quorum remove the dead, let others vote in their place, and those who are back as well. Any member may lead, whether it
- * votes or not.
+ * Mechanism for Consul's Autopilot, by which a replicated state machine manages its own voters. Once a change has been
+ * stable for a while, the quorate group removes dead servers, promotes others to voters in their place, and restores
+ * those that have returned. Any member may lead, whether or not it votes.
  */
 export const autopilot: ClusterPart = {
   name: "autopilot",
@@ -35,7 +35,10 @@ export const autopilot: ClusterPart = {
         const isMember = (node: NodeId) => isThere(node) && state.may[node] === 1;
         const members = () => everywhere.map((_, node) => isMember(node));
         const inZone = new Int32Array(Math.max(...zoneOf) + 1);
-        /** All are there and vote, or one of each zone: told without a list, as this is asked after every activity. */
+        /**
+         * Returns whether all servers are members and either all vote or one per zone does. It allocates nothing,
+         * because it runs after every activity.
+         */
         const isUsual = () => {
           inZone.fill(0);
           for (let node: NodeId = 0; node < nodes; node++) {

@@ -9,7 +9,7 @@ import type { Membership } from "../membership.js";
 import type { MembershipWorld } from "../membershipWorld.js";
 import type { Poll } from "./votes.js";
 
-/** Votes as corosync's daemons count them, each by what it has seen. */
+/** Mechanism for Corosync's votequorum, in which each daemon counts votes from what it has seen. */
 export const corosync: ClusterPart = {
   name: "corosync",
   build({ membership }) {
@@ -18,13 +18,13 @@ export const corosync: ClusterPart = {
     return {
       groups: votequorumGroups(rules),
       remembers: true,
-      /** The last-man-standing window of a node is over. */
+      /** A node's last_man_standing_window expires. */
       activities: { window: { of: "node", reaction: true } },
       bind(bench) {
         const { state } = withGroups(bench);
         const window = bench.activity("window");
         return {
-          // Who is left is all that is expected now, if they are quorate.
+          // Expected votes drop to the remaining members, if they are quorate.
           ends: { window: (node) => windowEnds(rules, state.votequorum!, node) },
           answers: {
             count(poll) {
@@ -39,9 +39,9 @@ export const corosync: ClusterPart = {
 };
 
 /**
- * Has corosync count where memberships have changed, and writes for each node whether its group has quorum. The daemons of a
- * group may disagree for a while; Pacemaker then goes by the node that has been there longest, and one that has just come
- * back knows less than it: so a group has quorum when one of its nodes says so.
+ * Runs votequorum if memberships have changed, and writes for each node whether its group is quorate. The daemons of a
+ * group may disagree for a while. Pacemaker then follows the longest-running node, which knows more than one that has
+ * just returned, so a group is quorate if any of its nodes says so.
  */
 function countAsCorosync(membership: Membership, own: MembershipWorld, poll: Poll, window: Activity): void {
   const rules = membership.votequorum!;
@@ -57,7 +57,10 @@ function countAsCorosync(membership: Membership, own: MembershipWorld, poll: Pol
   }
 }
 
-/** Daemons end and start with their nodes; those left form memberships. A window begins anew with each loss. */
+/**
+ * Starts and stops daemons with their nodes, and forms the new memberships. Each loss restarts the last_man_standing
+ * window.
+ */
 function formMemberships(
   { plan, votequorum }: Membership,
   state: VotequorumWorld,
@@ -78,7 +81,7 @@ function formMemberships(
   }
 }
 
-/** Are there daemons on other nodes than before, or do they hear others than before? */
+/** Returns whether the set of running daemons or the membership of any of them has changed. */
 function hasTurned({ running, member }: VotequorumWorld, group: Int32Array): boolean {
   const nodes = group.length;
   for (let node = 0; node < nodes; node++) {

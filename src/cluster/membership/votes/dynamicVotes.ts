@@ -8,7 +8,7 @@ import type { Membership } from "../membership.js";
 import type { MembershipWorld } from "../membershipWorld.js";
 import { favouredGroup, groupReachesWitness, type Poll } from "./votes.js";
 
-/** Votes as a Windows failover cluster has them: they follow the membership. */
+/** Mechanism for the dynamic quorum of a Windows failover cluster, in which votes follow the membership. */
 export const dynamicVotes: ClusterPart = {
   name: "dynamicVotes",
   build({ membership, nodes: size }) {
@@ -16,12 +16,12 @@ export const dynamicVotes: ClusterPart = {
     return {
       groups: dynamicGroups(size),
       remembers: true,
-      /** Which member has no vote? One of all of them. */
+      /** Which of the members loses its vote. */
       choices: { vote: { of: "whole" } },
       bind(bench) {
         const { state, nodes } = withGroups(bench);
         const draw = bench.choice("vote");
-        // A cluster that is about to form: whoever is there becomes a member.
+        // When the cluster first forms, every node that is present becomes a member.
         state.dynamic!.vote.fill(1);
         return {
           answers: {
@@ -37,10 +37,11 @@ export const dynamicVotes: ClusterPart = {
 };
 
 /**
- * Counts votes as a Windows failover cluster does, and writes for each node whether its group has quorum. A group that keeps
- * more than half of the votes as last balanced balances them anew, over those of its nodes that answer: a regroup leaves out
- * whoever is dead, seen or not. Of an even number without a witness one has no vote; which one is drawn when that first
- * matters, at the next loss: the odds are the same, and until then nodes that are alike stay so.
+ * Counts votes as a Windows failover cluster does, and writes for each node whether its group has quorum. A group that
+ * keeps more than half of the last assigned votes reassigns them among its responding nodes. A regroup excludes dead
+ * nodes, detected or not. With an even number of members and no witness, one has no vote. Which one is drawn only at
+ * the next loss, when it first matters: the probabilities are the same, and identical nodes stay interchangeable until
+ * then.
  */
 function countDynamically(
   membership: Membership,
@@ -59,7 +60,7 @@ function countDynamically(
   }
 }
 
-/** Are all members in one group? */
+/** Returns whether all members are in one group. */
 function areTogether({ member }: DynamicVotes, group: Int32Array): boolean {
   const first = member.indexOf(1);
   return group[first]! >= 0 && member.every((is, node) => is === 0 || group[node] === group[first]);
@@ -71,7 +72,10 @@ function drawVoteless({ member, vote, owed }: DynamicVotes, draw: Choice): void 
   owed[0] = 0;
 }
 
-/** The group with most of the votes as last balanced, which balances them anew if something has turned; −1 = none has. */
+/**
+ * Returns the group with a majority of the last assigned votes, or −1 if there is none. That group reassigns the votes
+ * if anything has changed.
+ */
 function holdingGroup(
   membership: Membership,
   votes: DynamicVotes,
@@ -98,7 +102,7 @@ function holdingGroup(
   return -1;
 }
 
-/** Is a member not in the group, or somebody in it who answers no member? */
+/** Returns whether a member is outside the group, or a responding node in it is not a member. */
 function hasTurned(
   { member }: DynamicVotes,
   group: Int32Array,

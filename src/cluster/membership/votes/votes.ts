@@ -1,14 +1,14 @@
 import type { Membership } from "../membership.js";
 
-/** What a count of votes needs to know: the groups of those who work, and which nodes reach the witness. */
+/** Input to a vote count: the groups of the working nodes, and which nodes reach the witness. */
 export interface Poll {
-  /** Of each node the lowest node of its group; −1 = it has none. */
+  /** Per node: the lowest node of its group, or −1 if it has none. */
   readonly group: Int32Array;
-  /** Is the witness up, and does this node reach it? */
+  /** Returns whether the witness is up and this node reaches it. */
   readonly reachesWitness: (node: number) => boolean;
 }
 
-/** Writes for each node whether its group has quorum: holds[node] is 1 or 0. */
+/** Counts votes, and sets `quorate[node]` to 1 if the node's group has quorum and to 0 otherwise. */
 export function countVotes(membership: Membership, poll: Poll, holds: Int32Array): void {
   const { votes, room, plan } = membership;
   const { group } = poll;
@@ -24,7 +24,7 @@ export function countVotes(membership: Membership, poll: Poll, holds: Int32Array
   }
 }
 
-/** More than half of all votes, or one half and the tie-breaker. */
+/** Returns whether a group has more than half of all votes, or exactly half and the tie-breaker. */
 function enough(membership: Membership, { group }: Poll, lowest: number): boolean {
   const { plan, room, need, total, topology } = membership;
   const { policy, whenLost, tieBreaker } = plan.quorum;
@@ -39,7 +39,7 @@ function enough(membership: Membership, { group }: Poll, lowest: number): boolea
   return 2 * here > plan.network.racks[tieBreaker]!.nodes;
 }
 
-/** The group that gets the votes of the witness, of those that reach it; −1 = none does. */
+/** Returns the group that gets the witness's votes, or −1 if no group reaches the witness. */
 export function favouredGroup(membership: Membership, poll: Poll): number {
   const { group } = poll;
   const first = membership.plan.quorum.witness!.grants === "first";
@@ -55,7 +55,7 @@ export function favouredGroup(membership: Membership, poll: Poll): number {
   return best;
 }
 
-/** Is the witness up, and does one of the group of this lowest node reach it? */
+/** Returns whether the witness is up and reachable from the group whose lowest node is `lowest`. */
 export function groupReachesWitness({ group, reachesWitness }: Poll, lowest: number): boolean {
   for (let node = lowest; node < group.length; node++) if (group[node] === lowest && reachesWitness(node)) return true;
   return false;

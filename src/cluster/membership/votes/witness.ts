@@ -1,7 +1,7 @@
 import type { ClusterPart } from "../../clusterPart.js";
 import { Mark } from "../../vocabulary.js";
 
-/** A vote outside the nodes, which fails and is mended as they do. */
+/** Mechanism for a quorum witness: a vote outside the nodes, which fails and is repaired as they are. */
 export const witness: ClusterPart = {
   name: "witness",
   origins: ({ membership }) => (membership?.quorum.witness ? [{ name: "witness", disruption: "node" }] : []),

@@ -1,7 +1,7 @@
 import type { Finding, PathPart } from "../../../input/diagnostics/problem.js";
 import type { NetworkDocument } from "./networkSchema.js";
 
-/** What loss and latency of heartbeats say that cannot be, or would change nothing. */
+/** Returns findings for heartbeat loss and latency settings that are invalid or would have no effect. */
 export function lossFindings(written: NetworkDocument, nodes: number | undefined): Finding[] {
   return [
     ...placeFindings(written, nodes),
@@ -11,7 +11,10 @@ export function lossFindings(written: NetworkDocument, nodes: number | undefined
   ];
 }
 
-/** Under loss, work grows with the square of the missed heartbeats; under bursts, memory does, and work with their cube. */
+/**
+ * Limits on missed heartbeats. With independent loss, run time grows with their square. With bursts, memory grows with
+ * their square and run time with their cube.
+ */
 const MAX_MISSES = { independent: 100_000, bursty: 1000 };
 
 function checkMisses({ network, detection }: NetworkDocument): Finding[] {
@@ -23,7 +26,7 @@ function checkMisses({ network, detection }: NetworkDocument): Finding[] {
   return [{ path: ["detection", "heartbeat", "misses"], message, reads: ["network"] }];
 }
 
-/** Both are about heartbeats, of nodes that have others. */
+/** Checks that loss and latency apply, which needs heartbeat detection and more than one node. */
 function placeFindings({ network, detection, platform }: NetworkDocument, nodes: number | undefined): Finding[] {
   const asked = (["loss", "latency"] as const).filter((field) => network?.[field] !== undefined);
   return asked.flatMap((field): Finding[] => {

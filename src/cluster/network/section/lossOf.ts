@@ -10,12 +10,15 @@ import { burstyCycle, independentCycle, type Watching } from "../../detectors/su
 import type { SuspicionSpec } from "../networkSpec.js";
 import type { WrittenNetwork } from "./networkSchema.js";
 
-/** The heartbeats a law of detection stands for; undefined when it stands for none. */
+/** Returns the heartbeat settings of a detection time, or undefined if it is not specified by heartbeats. */
 export function heartbeatsOf(detection: LawNotation): Watching | undefined {
   return typeof detection === "object" ? detection.heartbeat : undefined;
 }
 
-/** From a failure to its declaration: heartbeats may be lost on their way before it, and take a while. */
+/**
+ * Returns the distribution of the time from a failure to its detection, accounting for heartbeats lost before the
+ * failure and for latency.
+ */
 export function detectionLaw(notation: LawNotation, network: WrittenNetwork | undefined): Law {
   const watching = heartbeatsOf(notation);
   if (watching === undefined || network === undefined) return lawOf(notation);
@@ -23,7 +26,7 @@ export function detectionLaw(notation: LawNotation, network: WrittenNetwork | un
   return later(link === undefined ? lawOf(notation) : cycleOf(link, watching).crash, network);
 }
 
-/** How living nodes are taken for dead on a network that loses heartbeats; undefined when it never comes to that. */
+/** Returns how live nodes are falsely suspected on a network that loses heartbeats, or undefined if they never are. */
 export function suspicionOf(network: WrittenNetwork, watching: Watching): SuspicionSpec | undefined {
   const link = linkOf(network);
   if (link === undefined) return undefined;
@@ -31,7 +34,7 @@ export function suspicionOf(network: WrittenNetwork, watching: Watching): Suspic
   return first.mean < Number.POSITIVE_INFINITY ? { first, again, heard, link } : undefined;
 }
 
-/** How the heartbeats of a node get lost, on all rings at once; undefined when none does. */
+/** Returns the model of a node's heartbeats being lost on all rings at once, or undefined if none is lost. */
 function linkOf({ loss, rings = 1 }: WrittenNetwork): GilbertElliott | undefined {
   if (loss === undefined) return undefined;
   if (typeof loss === "number") {
@@ -45,14 +48,14 @@ function linkOf({ loss, rings = 1 }: WrittenNetwork): GilbertElliott | undefined
 const cycleOf = (link: GilbertElliott, watching: Watching) =>
   link.lossGood === link.lossBad ? independentCycle(link.lossGood, watching) : burstyCycle(link, watching);
 
-/** What a heartbeat takes from node to node; undefined when that is nothing. */
+/** Returns the one-way heartbeat latency, or undefined if it is zero. */
 export function latencyOf({ latency, jitter = 0 }: WrittenNetwork): Law | undefined {
   if (latency === undefined || latency === "immediate" || latency === 0) return undefined;
   if (typeof latency === "number" && jitter > 0) return uniform({ from: latency - jitter, to: latency + jitter });
   return lawOf(latency);
 }
 
-/** The same, the heartbeats coming later by the network's latency. */
+/** Adds the network's latency to a detection time. */
 function later(detection: Law, network: WrittenNetwork): Law {
   const latency = latencyOf(network);
   if (latency === undefined) return detection;

@@ -2,13 +2,13 @@ import { knownName } from "../../../input/diagnostics/knownName.js";
 import { type Finding, type PathPart, quote } from "../../../input/diagnostics/problem.js";
 import type { NetworkDocument } from "./networkSchema.js";
 
-/** Beyond this many racks a link between every two is more than anybody builds. */
+/** The most racks that are fully meshed by default. A larger full mesh is unrealistic. */
 const MESH = 8;
 
-/** The racks of a network by name; one where it names none. */
+/** Returns the names of a network's racks, or one default name if it lists none. */
 export const racksOf = ({ network }: NetworkDocument): string[] => network?.racks?.map(({ name }) => name) ?? ["rack"];
 
-/** Racks that hold other nodes than there are, or are called alike. */
+/** Returns findings for racks whose nodes do not add up to the cluster's, that share a name, or that have no votes. */
 export function rackFindings(written: NetworkDocument, nodes: number | undefined): Finding[] {
   const racks = written.network?.racks;
   if (racks === undefined) return [];
@@ -31,7 +31,7 @@ export function rackFindings(written: NetworkDocument, nodes: number | undefined
   return found;
 }
 
-/** Links that are missing, or join racks that nobody knows. */
+/** Returns findings for links that are missing or connect unknown racks. */
 export function linkFindings(written: NetworkDocument): Finding[] {
   const { network } = written;
   if (network === undefined) return [];
@@ -48,6 +48,6 @@ export function linkFindings(written: NetworkDocument): Finding[] {
   ]);
 }
 
-/** A name that should be a rack's. */
+/** Returns a finding if `name` is not the name of a rack. */
 export const rackNamed = (path: PathPart[], name: string, names: readonly string[]): Finding[] =>
   knownName("rack", path, name, names);

@@ -9,7 +9,9 @@ import { sidesOf } from "./partitionChecks.js";
 
 type WrittenWire = { life?: LawNotation | undefined; repair?: LawNotation | undefined };
 
-/** The network a validated scenario describes, defaults filled; undefined when it says nothing of one. */
+/**
+ * Builds the network spec of a validated scenario with defaults filled in, or returns undefined if it has no network.
+ */
 export function networkOf(network: WrittenNetwork | undefined, ground: Ground): NetworkSpec | undefined {
   if (network === undefined) return undefined;
   const { nodes, defaults } = ground;
@@ -57,7 +59,10 @@ function linksOf(network: WrittenNetwork, names: readonly string[], defaults: De
   }));
 }
 
-/** How a wire, or something like it, fails: as written, else as the preset of its kind does. */
+/**
+ * Builds the failure and repair times of a network element or witness from the scenario, falling back to the presets of
+ * its kind.
+ */
 export function wireOf({ life, repair }: WrittenWire, kind: string, defaults: Defaults, of = "network"): WireSpec {
   const name = `${of}.${kind}`;
   return {

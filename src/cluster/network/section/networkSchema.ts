@@ -4,7 +4,7 @@ import { block, count, duration, share } from "../../../input/document/fields.js
 import { name } from "../../../input/document/name.js";
 import { PARTITIONS } from "../partitions.js";
 
-/** How something that carries messages, or a vote, fails. */
+/** Schema fields for the failure and repair times of a network element or a witness. */
 export const wire = {
   life: life.optional().describe("Time until it fails."),
   repair: law.optional().describe("Until it works again."),
@@ -83,7 +83,7 @@ const partition = block({
   repair: law.optional().describe("How long it lasts."),
 });
 
-/** Who is attached to what, and how that fails: `network:`. */
+/** Schema of the `network:` section: the topology and how it fails. */
 export const network = block({
   racks: z
     .array(rack)

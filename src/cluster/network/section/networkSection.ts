@@ -15,7 +15,7 @@ type Whole = {
   readonly partitionHandling?: { readonly warnings: readonly Warning[] } | undefined;
 };
 
-/** `network:` of a scenario: racks, links, and what of them fails. */
+/** The `network:` section of a scenario: racks, links and their failures. */
 export const network = section({
   schema,
   reads: ["nodes", "nodeClasses", "architecture"],
@@ -26,7 +26,7 @@ export const network = section({
     ...partitionFindings(document, nodes),
     ...lossFindings(document, nodes),
   ],
-  /** A pair that fails over, of which the scenario says nothing about how it keeps from serving twice. */
+  /** Warns about a failover pair whose scenario does not say how it prevents split-brain. */
   warnings({ nodes, network, quorum, fencing, partitionHandling }: Whole, { design, state, onPlatform }) {
     if (partitionHandling) return [...partitionHandling.warnings];
     const isFailoverPair = nodes === 2 && design.failsOver && state !== "stateless";
@@ -44,7 +44,7 @@ export const network = section({
   },
 });
 
-/** Everything of it that fails. */
+/** Returns every element of a network that can fail. */
 const wiresOf = ({ links, partitions = [], switch: box, nic }: NetworkSpec): WireSpec[] => [
   ...links,
   ...partitions,

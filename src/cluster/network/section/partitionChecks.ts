@@ -6,10 +6,10 @@ import type { NetworkDocument, WrittenNetwork } from "./networkSchema.js";
 type WrittenPartition = NonNullable<WrittenNetwork["partitions"]>[number];
 type Field = "between" | "racks" | "nodes";
 
-/** On a ring every node stands for itself, and who reaches whom is a matter of every two. */
+/** Size limit of a ring partition, in which every node is distinct and connectivity must be checked for every pair. */
 const MOST_ON_A_RING = 300;
 
-/** Which of the fields that name nodes go with which kind. */
+/** The node-selecting fields that each kind of partition accepts. */
 const NAMES: Readonly<Record<WrittenPartition["kind"], readonly Field[]>> = {
   split: ["between", "racks", "nodes"],
   "one-way": ["between", "racks", "nodes"],
@@ -19,7 +19,10 @@ const NAMES: Readonly<Record<WrittenPartition["kind"], readonly Field[]>> = {
   majority: [],
 };
 
-/** What partitions say that cannot be: nodes and racks nobody knows, sides nobody is on, kinds that do not take them. */
+/**
+ * Returns findings for invalid partitions: unknown nodes or racks, an empty side, or fields that the kind does not
+ * accept.
+ */
 export function partitionFindings({ network }: NetworkDocument, nodes: number | undefined): Finding[] {
   const racks = network?.racks ?? [{ name: "rack", nodes: nodes ?? 0 }];
   const names = racks.map(({ name }) => name);
@@ -98,7 +101,7 @@ function sideFindings(
   return [{ path: [...path, field ?? "kind"], message, reads: ["network.racks"] }];
 }
 
-/** Where a partition, as written and found possible, puts every node; undefined where that is drawn each time. */
+/** Returns each node's side in a validated partition, or undefined if the sides are drawn each time. */
 export function sidesOf(
   { kind, between, racks: named, nodes: members }: WrittenPartition,
   racks: readonly { readonly name: string; readonly nodes: number }[],

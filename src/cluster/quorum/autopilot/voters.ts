@@ -1,4 +1,4 @@
-/** What autopilot looks at: of each server whether it is there, whether it votes (1 or 0), and its zone, by number from 0 on. */
+/** Input to Autopilot. Per server: whether it is present, whether it votes (1 or 0), and its zone index from 0. */
 export interface Servers {
   readonly there: readonly boolean[];
   readonly votes: ArrayLike<number>;
@@ -6,16 +6,17 @@ export interface Servers {
 }
 
 /**
- * Who is to vote, 1 or 0 of each server. All that are there: dead ones are removed, and count no more. With redundancy zones one of
- * each zone, its voter if that is there; for a zone that is gone another server stands in, from where most are left.
- * Source: HashiCorp, documentation of Consul's autopilot (dead server clean-up, redundancy zones).
+ * Returns which servers should vote, as 1 or 0 per server. Normally all present servers vote, and dead ones are removed
+ * and no longer count. With redundancy zones, one per zone votes, preferably its current voter. For a lost zone, a
+ * server from the zone with the most non-voters substitutes.
+ * Source: HashiCorp, documentation of Consul's Autopilot (dead server cleanup, redundancy zones).
  */
 export function votersOf({ there, votes, zoneOf }: Servers, redundancyZones: boolean): Int32Array {
   if (!redundancyZones) return Int32Array.from(there, (is) => (is ? 1 : 0));
   const voters = new Int32Array(there.length);
   const zones = zonesIn(zoneOf);
   const first = new Int32Array(zones).fill(NOBODY);
-  /** Of each zone: servers that are there and have no seat. */
+  /** Per zone: the number of present servers that are not voters. */
   const left = new Int32Array(zones);
   for (let server = 0; server < there.length; server++) {
     if (!there[server]) continue;
@@ -42,7 +43,9 @@ function zonesIn(zoneOf: ArrayLike<number>): number {
   return last + 1;
 }
 
-/** One who stands in already, else one of the zone with most left. */
+/**
+ * Returns a server to vote for a lost zone: a current substitute, or else one from the zone with the most non-voters.
+ */
 function standIn({ there, votes, zoneOf }: Servers, voters: Int32Array, left: Int32Array): number {
   const worth = (server: number) => votes[server]! * 1e6 + left[zoneOf[server]!]!;
   let best = NOBODY;

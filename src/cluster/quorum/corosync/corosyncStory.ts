@@ -3,7 +3,7 @@ import { votesSeen } from "./votequorum.js";
 import type { VotequorumRules } from "./votequorumRules.js";
 import type { VotequorumWorld } from "./votequorumWorld.js";
 
-/** Why a group of corosync's nodes has quorum or has none: "two_node: one vote is enough". */
+/** Explains why a group of Corosync nodes is or is not quorate, such as "two_node: one vote is enough". */
 export function whyCorosync(
   rules: VotequorumRules,
   world: VotequorumWorld,
@@ -26,7 +26,7 @@ export function whyCorosync(
   return stands ? `last man standing: ${counted}` : counted;
 }
 
-/** What a node concludes when its last-man-standing window is over. */
+/** Describes what a node concludes when its last_man_standing window expires. */
 export function whatTheWindowBrought(rules: VotequorumRules, world: VotequorumWorld, node: number): string {
   const expected = world.expected[node * rules.nodes + node]!;
   const need = world.quorum[node]!;

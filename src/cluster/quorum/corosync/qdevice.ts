@@ -1,7 +1,7 @@
 import type { QdeviceSettings } from "./votequorumRules.js";
 import { Told } from "./votequorumWorld.js";
 
-/** What the qnetd daemon sees: the partition each running node says it is in (−1 = not running), and who reaches it. */
+/** What the qnetd daemon sees: the partition that each node reports (−1 = not running), and which nodes reach it. */
 export interface QnetdView {
   readonly partition: ArrayLike<number>;
   readonly reaches: ArrayLike<number>;
@@ -14,10 +14,10 @@ interface Side {
 }
 
 /**
- * To whom qnetd gives the device's votes; writes its answers to `told` and forgets those it has lost.
- * `ffsplit`: to the partition of more than half of the nodes, or of two halves to the one with more nodes in contact,
- * then to the tie-breaker's. `lms`: to the partition with most nodes in contact, then to the tie-breaker's; a node that
- * has just come gets nothing while another partition has the vote.
+ * Decides which nodes get the quorum device's votes, writes qnetd's replies to `replies`, and clears those of
+ * disconnected nodes. `ffsplit` votes for the partition with more than half of the nodes or, of two halves, the one
+ * with more connected nodes, then the tie-breaker's. `lms` votes for the partition with the most connected nodes, then
+ * the tie-breaker's, and a newly connected node gets nothing while another partition has the vote.
  * Source: corosync-qdevice, qnetd-algo-ffsplit.c and qnetd-algo-lms.c (heuristics off, active partition not kept).
  */
 export function askQnetd(device: QdeviceSettings, { partition, reaches }: QnetdView, told: Int32Array): void {
@@ -64,7 +64,7 @@ function mostOf(device: QdeviceSettings, sides: readonly Side[], clients: readon
   return leaders.length === 1 ? leaders[0] : sides.find((side) => side.clients.includes(preferred));
 }
 
-/** `lowest` and `highest` mean among these nodes, which are in ascending order. */
+/** Returns the tie-breaker node. `lowest` and `highest` refer to `nodes`, which must be in ascending order. */
 function tieBreakerAmong({ tieBreaker }: QdeviceSettings, nodes: readonly number[]): number {
   if (tieBreaker === "lowest") return nodes[0] ?? -1;
   return tieBreaker === "highest" ? (nodes[nodes.length - 1] ?? -1) : tieBreaker;

@@ -3,13 +3,14 @@ import type { VotequorumRules } from "./votequorumRules.js";
 import { Standing, type VotequorumWorld } from "./votequorumWorld.js";
 
 /**
- * How one corosync node judges its own partition. It knows only what members told it: each sends its expected votes,
- * whether it is quorate and whether it waits for all; from then on nodes of one partition may differ.
- * Source: corosync 3.1, exec/votequorum.c (nodeinfo handler, recalculate_quorum, calculate_quorum, are_we_quorate,
- * check_auto_tie_breaker) and votequorum(5); held against real daemons in test/fixtures/votequorum.csv.
+ * How one Corosync node evaluates the quorum of its own partition. It knows only what members have sent it: their
+ * expected votes, whether they are quorate, and whether they are in wait_for_all. Nodes of one partition may therefore
+ * disagree.
+ * Sources: corosync 3.1, exec/votequorum.c (nodeinfo handler, recalculate_quorum, calculate_quorum, are_we_quorate,
+ * check_auto_tie_breaker) and votequorum(5). Validated against real daemons in test/fixtures/votequorum.csv.
  */
 
-/** What a node tells the members of its partition about itself. */
+/** The nodeinfo message in which a Corosync node sends its state to the members of its partition. */
 export interface Nodeinfo {
   readonly sender: number;
   readonly expected: number;
@@ -29,8 +30,8 @@ export function nodeinfoOf(rules: VotequorumRules, world: VotequorumWorld, sende
 }
 
 /**
- * `node` hears a member (or itself). Only from a quorate one does it take over other expected votes; it judges anew when it hears
- * itself, or what it did not know.
+ * Handles a nodeinfo message from a member or from `node` itself. It adopts expected votes only from a quorate sender,
+ * and recalculates quorum on its own message or on new information.
  */
 export function hear(rules: VotequorumRules, world: VotequorumWorld, node: number, info: Nodeinfo): void {
   const own = node * rules.nodes + node;
@@ -42,7 +43,10 @@ export function hear(rules: VotequorumRules, world: VotequorumWorld, node: numbe
   if (rules.waitForAll && info.quorate && !info.waiting) world.waiting[node] = 0;
 }
 
-/** Keeps what a member told of itself: was any of it new? Of one that is not quorate it holds its own expected votes to be true. */
+/**
+ * Stores a member's nodeinfo and returns whether anything changed. For an inquorate sender, the receiver substitutes
+ * its own expected votes.
+ */
 function notes(rules: VotequorumRules, world: VotequorumWorld, pair: number, info: Nodeinfo, own: number): boolean {
   const standing = info.leaving ? Standing.LEAVING : Standing.MEMBER;
   const expected = info.quorate || rules.allowDownscale ? info.expected : own;
@@ -54,15 +58,18 @@ function notes(rules: VotequorumRules, world: VotequorumWorld, pair: number, inf
   return !known;
 }
 
-/** The last-man-standing window of `node` has run out: a quorate partition now expects only those who are left. */
+/**
+ * Handles the expiry of a node's last_man_standing window: a quorate partition lowers its expected votes to the
+ * remaining members.
+ */
 export function windowEnds(rules: VotequorumRules, world: VotequorumWorld, node: number): void {
   world.window[node] = 0;
   if (world.quorate[node] === 1) recalculate(rules, world, node, true, true);
 }
 
 /**
- * Counts votes, sets the quorum and judges. The quorum never decreases unless `mayDecrease`; `byMembers` makes the
- * number of members the expected votes.
+ * Counts votes, recalculates the quorum and updates whether the node is quorate. The quorum decreases only if
+ * `mayDecrease` is set. `byMembers` sets the expected votes to the number of members.
  */
 export function recalculate(
   rules: VotequorumRules,
@@ -74,7 +81,7 @@ export function recalculate(
   const { nodes, votes, device } = rules;
   const { standing, expected } = world;
   const row = node * nodes;
-  // Every member hears every other one whenever a membership forms, so these are plain loops.
+  // These are plain loops for speed: every member receives from every other whenever a membership forms.
   let members = 0;
   let present = 0;
   for (let member = 0; member < nodes; member++) {
@@ -101,7 +108,10 @@ export function recalculate(
   judge(rules, world, node, total);
 }
 
-/** Votes a node counts: those of the members it has heard and, when qnetd gave them to it, the device's. */
+/**
+ * Returns the votes that a node counts: those of the members it has heard from, plus the quorum device's if qnetd
+ * granted them.
+ */
 export function votesSeen({ nodes, votes, device }: VotequorumRules, world: VotequorumWorld, node: number): number {
   const standings = world.standing.subarray(node * nodes, (node + 1) * nodes);
   const present = votes.reduce((sum, v, member) => sum + (standings[member] === Standing.MEMBER ? v : 0), 0);
@@ -125,7 +135,10 @@ function judge(rules: VotequorumRules, world: VotequorumWorld, node: number, tot
   if (rules.waitForAll) world.waiting[node] = quorate ? 0 : 1;
 }
 
-/** In an even split, is this the half that goes on? Not when those who are missing could have a quorum themselves. */
+/**
+ * Returns whether this half wins an even split under auto_tie_breaker. It does not if the missing nodes could be
+ * quorate themselves.
+ */
 function tieGoesTo(rules: VotequorumRules, world: VotequorumWorld, node: number): boolean {
   const { nodes, tieBreaker } = rules;
   if (tieBreaker === "none") return false;
@@ -140,7 +153,7 @@ function tieGoesTo(rules: VotequorumRules, world: VotequorumWorld, node: number)
   return first >= 0 && tieBreaker.slice(0, first).every((listed) => before[listed] === 0);
 }
 
-/** Does `node` hold `other` for a member? No when there is no such node. */
+/** Returns whether `node` considers `other` a member. False if `other` is negative. */
 export function isMember({ nodes }: VotequorumRules, world: VotequorumWorld, node: number, other: number): boolean {
   return other >= 0 && world.standing[node * nodes + other] === Standing.MEMBER;
 }

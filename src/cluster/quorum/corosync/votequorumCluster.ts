@@ -4,12 +4,13 @@ import type { VotequorumRules } from "./votequorumRules.js";
 import { Standing, Told, type VotequorumWorld } from "./votequorumWorld.js";
 
 /**
- * What happens to a corosync cluster: daemons start and end, the network falls into parts and heals. Call `start`,
- * `kill` or `leave` for every node concerned, then `regroup` once with who reaches whom; when the last-man-standing
- * window of a node ends is the business of a timer (`windowEnds`).
+ * Events of a Corosync cluster: daemons start and stop, and the network partitions and heals. Call
+ * `startCorosyncDaemon`, `killCorosyncDaemon` or `stopCorosyncDaemon` for each affected node, and then
+ * `formCorosyncMemberships` once with the connectivity. The caller's timer ends a last_man_standing window
+ * (`onLastManStandingExpiry`).
  */
 
-/** The daemon of `node` starts knowing only its configuration, and forms a membership of its own. */
+/** Starts a node's daemon, which knows only its configuration and forms a membership of its own. */
 export function start(rules: VotequorumRules, world: VotequorumWorld, node: number): void {
   forget(rules, world, node);
   const own = node * rules.nodes + node;
@@ -22,12 +23,12 @@ export function start(rules: VotequorumRules, world: VotequorumWorld, node: numb
   exchange(rules, world, [node]);
 }
 
-/** The daemon of `node` is gone without a word; the others see it at the next `regroup`. */
+/** Kills a node's daemon without notice. The others find out at the next `formCorosyncMemberships`. */
 export function kill(rules: VotequorumRules, world: VotequorumWorld, node: number): void {
   forget(rules, world, node);
 }
 
-/** The daemon of `node` ends in good order: with allow_downscale it tells the members, otherwise it is just gone. */
+/** Stops a node's daemon gracefully. It notifies the members only with allow_downscale. */
 export function leave(rules: VotequorumRules, world: VotequorumWorld, node: number): void {
   if (rules.allowDownscale) {
     const goodbye = nodeinfoOf(rules, world, node, true);
@@ -37,9 +38,9 @@ export function leave(rules: VotequorumRules, world: VotequorumWorld, node: numb
 }
 
 /**
- * Memberships form anew. `partition[node]` numbers the groups of nodes that reach one another, `reaches[node]` is 1
- * where the qnetd daemon is reached (see `QnetdView`). A group whose membership stays as it was does nothing, unless
- * `force` makes every ring form again, as after a lost token.
+ * Forms new memberships. `partition[node]` identifies the groups of connected nodes, and `reaches[node]` is 1 if the
+ * node reaches qnetd (see `QnetdView`). A group whose membership is unchanged does nothing, unless `force` makes every
+ * ring re-form, as after a lost token.
  */
 export function regroup(rules: VotequorumRules, world: VotequorumWorld, view: QnetdView, force = false): void {
   const running = [...world.running.keys()].filter((node) => world.running[node] === 1);
@@ -59,7 +60,7 @@ export function regroup(rules: VotequorumRules, world: VotequorumWorld, view: Qn
   }
 }
 
-/** The nodes that gain or lose the device's votes. */
+/** Updates the quorum device's votes, and returns the nodes that gained or lost them. */
 function deviceTurned({ device }: VotequorumRules, world: VotequorumWorld, view: QnetdView): number[] {
   if (!device) return [];
   askQnetd(device, view, world.told);
@@ -68,7 +69,7 @@ function deviceTurned({ device }: VotequorumRules, world: VotequorumWorld, view:
   return [...had.keys()].filter((node) => had[node] !== world.hasDevice[node]);
 }
 
-/** `node` finds itself in a new membership: who is missing is gone, and the last-man-standing window may begin. */
+/** Moves `node` into a new membership. Missing nodes are marked gone, and the last_man_standing window may start. */
 function enter(rules: VotequorumRules, world: VotequorumWorld, node: number, group: readonly number[]): void {
   const { nodes } = rules;
   const row = node * nodes;
@@ -81,14 +82,17 @@ function enter(rules: VotequorumRules, world: VotequorumWorld, node: number, gro
     if (wasMember <= isMember) continue;
     lost++;
     world.standing[row + other] = Standing.GONE;
-    // What it expected and said is told anew when it comes back.
+    // A returning node sends its expected votes and flags again.
     world.expected[row + other] = 0;
     world.heard[row + other] = 0;
   }
   if (rules.lastManStanding && windowBegins(rules, world, node, group.length, lost)) world.window[node] = 1;
 }
 
-/** As corosync has it, the tie-breaker that lets the window begin in a small partition is always the lowest node. */
+/**
+ * Returns whether the last_man_standing window starts. As in Corosync, the tie-breaker that starts it in a small
+ * partition is always the lowest node.
+ */
 function windowBegins(
   rules: VotequorumRules,
   world: VotequorumWorld,
@@ -102,8 +106,8 @@ function windowBegins(
 }
 
 /**
- * Members speak lowest first, each of what it knew before anybody spoke: the messages of a new membership are on their way at
- * once. Then each judges once more.
+ * Exchanges nodeinfo messages, lowest node first. All are built before any is delivered, because those of a new
+ * membership are in flight at the same time. Each node then recalculates once more.
  */
 function exchange(rules: VotequorumRules, world: VotequorumWorld, group: readonly number[]): void {
   const infos = group.map((sender) => nodeinfoOf(rules, world, sender));
@@ -127,7 +131,7 @@ function sameMembers(rules: VotequorumRules, world: VotequorumWorld, node: numbe
   return members === group.length && group.every((member) => world.member[row + member] === 1);
 }
 
-/** Nothing outlives the daemon. */
+/** Clears a node's state, none of which survives its daemon. */
 function forget({ nodes }: VotequorumRules, world: VotequorumWorld, node: number): void {
   for (const field of [world.running, world.quorate, world.quorum, world.waiting, world.window]) field[node] = 0;
   for (const field of [world.hasDevice, world.told]) field[node] = 0;

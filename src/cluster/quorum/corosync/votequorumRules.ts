@@ -1,35 +1,46 @@
-/** The `quorum` section of corosync.conf, in the words of votequorum(5). Nodes are numbered from 0 in order of their ids. */
+/**
+ * The `quorum` section of corosync.conf, in the terms of votequorum(5). Nodes are numbered from 0 in the order of their
+ * ids.
+ */
 export interface VotequorumSettings {
-  /** Votes of each node of the node list (`quorum_votes`, 1 unless set); their number is the number of nodes. */
+  /** Votes of each node in the nodelist (`quorum_votes`, default 1). The length is the number of nodes. */
   readonly votes: readonly number[];
-  /** Either of two nodes stays quorate alone; fencing must decide. Implies `waitForAll` unless that is set. */
+  /** two_node: either node stays quorate alone, and fencing must decide. Implies `waitForAll` unless that is set. */
   readonly twoNode?: boolean;
-  /** A node that is not quorate waits until all votes are present once. */
+  /** wait_for_all: an inquorate node waits until all votes have been present at once. */
   readonly waitForAll?: boolean;
-  /** Which half of an even split stays quorate: that with the lowest or highest node of the last quorate membership, or a list. */
+  /**
+   * auto_tie_breaker: which half of an even split stays quorate. That with the lowest or highest node of the last
+   * quorate membership, or with the first node of a list.
+   */
   readonly autoTieBreaker?: "none" | "lowest" | "highest" | readonly number[];
-  /** The expected votes follow the live members of a quorate partition once the window has run out after a loss. */
+  /**
+   * last_man_standing: after a loss and the window, a quorate partition lowers its expected votes to its live members.
+   */
   readonly lastManStanding?: boolean;
-  /** Nodes that leave in good order take their expected votes along (never below the configured ones). */
+  /** allow_downscale: a node that leaves gracefully lowers the expected votes, but never below the configured value. */
   readonly allowDownscale?: boolean;
   readonly device?: QdeviceSettings | undefined;
 }
 
-/** A quorum device of model `net`: a daemon elsewhere (qnetd) that gives its votes to one partition. */
+/** A quorum device of model `net`: an external daemon (qnetd) that gives its votes to one partition. */
 export interface QdeviceSettings {
-  /** `ffsplit`: to exactly one half; `lms`: to the partition with most nodes in contact, be it one node. */
+  /**
+   * `ffsplit` votes for exactly one half. `lms` votes for the partition with the most connected nodes, even a single
+   * one.
+   */
   readonly algorithm: "ffsplit" | "lms";
-  /** Which node's partition wins between equals. */
+  /** The node whose partition wins a tie. */
   readonly tieBreaker: "lowest" | "highest" | number;
   /** 1 for ffsplit, nodes − 1 for lms. */
   readonly votes: number;
 }
 
-/** The settings as the daemon takes them: defaults filled, what excludes another switched off. */
+/** The votequorum settings as the daemon applies them, with defaults filled in and conflicting options disabled. */
 export interface VotequorumRules {
   readonly nodes: number;
   readonly votes: readonly number[];
-  /** Votes expected at the start of a node. */
+  /** The expected votes when a node starts. */
   readonly expected: number;
   readonly twoNode: boolean;
   readonly waitForAll: boolean;
@@ -40,11 +51,11 @@ export interface VotequorumRules {
 }
 
 /**
- * Reads the settings as corosync does: `two_node` gives way to a tie-breaker, a tie-breaker on an odd number of votes
- * is ignored without `wait_for_all`, `last_man_standing` needs one vote a node.
- * Source: corosync 3.1, exec/votequorum.c (votequorum_readconfig), votequorum(5).
- * @throws RangeError for what corosync refuses: a device with two_node, last_man_standing, a tie-breaker or
- * allow_downscale; a tie-breaker with last_man_standing on an odd number of votes without wait_for_all.
+ * Resolves the settings as Corosync does: a tie-breaker disables `two_node`, a tie-breaker on an odd number of votes is
+ * ignored without `wait_for_all`, and `last_man_standing` needs one vote per node. Sources: corosync 3.1,
+ * exec/votequorum.c (votequorum_readconfig), votequorum(5).
+ * @throws RangeError for what Corosync rejects: a device combined with two_node, last_man_standing, a tie-breaker or
+ * allow_downscale, and a tie-breaker with last_man_standing on an odd number of votes without wait_for_all.
  */
 export function votequorumRules(settings: VotequorumSettings): VotequorumRules {
   const { votes, device = null, lastManStanding = false, allowDownscale = false } = settings;

@@ -1,40 +1,49 @@
 import { fieldView, type GroupPlan, type Layout, layOut, type World } from "../../../kernel/world.js";
 import type { VotequorumRules } from "./votequorumRules.js";
 
-/** What a node holds of another (or of itself): never met or lost, a member, about to leave in good order. */
+/**
+ * The state that a Corosync node records for another node or itself: never seen or lost, a member, or leaving
+ * gracefully.
+ */
 export const Standing = { GONE: 0, MEMBER: 1, LEAVING: 2 } as const;
 
-/** What the qnetd daemon last told a node: nothing yet, no vote, the vote. */
+/** The last reply that qnetd sent to a node: none yet, vote denied, or vote granted. */
 export const Told = { NOTHING: 0, NO: 1, YES: 2 } as const;
 
 /**
- * What each node of a corosync cluster has seen and concluded, as views into a world; nothing here is known to all. Fields
- * "of a pair" hold what node i thinks of node j at i·nodes + j.
+ * What each node of a Corosync cluster has seen and concluded, as views into a world. None of it is global knowledge.
+ * Per-pair fields hold node i's view of node j at index i·nodes + j.
  */
 export class VotequorumWorld implements World {
   readonly cells: Int32Array;
-  /** Of each node: 1 = the daemon runs; 1 = it considers itself quorate; votes it needs; 1 = still waits for all. */
+  /**
+   * Per node: 1 if the daemon runs, 1 if it considers itself quorate, the votes it needs, and 1 while it is in
+   * wait_for_all.
+   */
   readonly running: Int32Array;
   readonly quorate: Int32Array;
   readonly quorum: Int32Array;
   readonly waiting: Int32Array;
-  /** Of each node: lowest and highest node when it last had enough votes, −1 = never. */
+  /** Per node: the lowest and highest member when it last had enough votes, or −1 if it never had. */
   readonly lowest: Int32Array;
   readonly highest: Int32Array;
-  /** Of each node: 1 = its last-man-standing window is running. */
+  /** Per node: 1 while its last_man_standing window is running. */
   readonly window: Int32Array;
-  /** Of each node: 1 = it counts the device's votes; what qnetd last told it (`Told`). */
+  /** Per node: 1 if it counts the quorum device's votes, and its last `QnetdReply`. */
   readonly hasDevice: Int32Array;
   readonly told: Int32Array;
-  /** Of each pair: `Standing`; votes expected in all according to that node; 1 = in the membership now, in the one before. */
+  /** Per pair: the other node's `CorosyncNodeState` and its expected votes. */
   readonly standing: Int32Array;
   readonly expected: Int32Array;
-  /** Of each pair: what a member last said of itself: 0 = nothing, otherwise 1, +1 for quorate, +2 for waiting for all. */
+  /**
+   * Per pair: the flags of the member's last nodeinfo (0 = none, otherwise 1, +1 if quorate, +2 if in wait_for_all),
+   * and whether it is in the current and in the previous membership.
+   */
   readonly heard: Int32Array;
   readonly member: Int32Array;
   readonly before: Int32Array;
 
-  /** Views of the cells of a layout that has the groups of `votequorumGroups`. */
+  /** Creates views into cells whose layout includes the groups of `listVotequorumStateGroups`. */
   constructor(layout: Layout, cells: Int32Array) {
     const voter = (field: string) => fieldView(layout, cells, "voter", field);
     const pair = (field: string) => fieldView(layout, cells, "acquaintance", field);
@@ -56,7 +65,7 @@ export class VotequorumWorld implements World {
   }
 }
 
-/** A world that holds nothing else: corosync daemons, none of which runs yet. */
+/** Creates a standalone world of Corosync daemons, none of which is running yet. */
 export function newVotequorumWorld(rules: VotequorumRules): VotequorumWorld {
   const layout = layOut([
     { name: "whole", size: 1, fields: {} },
@@ -67,16 +76,16 @@ export function newVotequorumWorld(rules: VotequorumRules): VotequorumWorld {
 }
 
 /**
- * Does it matter who is who? Ids decide ties and to whom a device gives its votes, and expected votes that shrink are told
- * from node to node. Without these options each node only knows whether it still waits.
+ * Returns whether node identities matter. Ids decide ties and a device's vote, and lowered expected votes spread from
+ * node to node. Without these options, a node only tracks whether it is still in wait_for_all.
  */
 export function goesByNames({ tieBreaker, lastManStanding, allowDownscale, device }: VotequorumRules): boolean {
   return tieBreaker !== "none" || lastManStanding || allowDownscale || device !== null;
 }
 
 /**
- * What a world of nodes needs besides for votequorum. What the options never look at, or what follows from who is in which
- * group, is a label, so that worlds that differ in nothing else are one.
+ * Returns the state groups that votequorum adds to a world of nodes. A field that the options never read, or that
+ * follows from the groups, is a label, so that states differing only in it are merged.
  */
 export function votequorumGroups(rules: VotequorumRules): GroupPlan[] {
   const { nodes, tieBreaker, lastManStanding, allowDownscale, waitForAll, device } = rules;
@@ -112,7 +121,7 @@ export function votequorumGroups(rules: VotequorumRules): GroupPlan[] {
       fields: {
         standing: "label",
         expected: ofNames,
-        // A message that says nothing new changes nothing; that matters only where a quorum can come down.
+        // A message with no new information is ignored, which matters only if the quorum can decrease.
         heard: onlyIf(lastManStanding || allowDownscale),
         member: ofNames,
         before: onlyIf(tieBreaker !== "none"),

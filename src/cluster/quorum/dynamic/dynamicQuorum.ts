@@ -1,21 +1,21 @@
 import { majority } from "../majority.js";
 
 /**
- * Quorum of a Windows failover cluster: votes move with the membership. Its database holds who has a vote; it changes
- * only while there is quorum, so who has just been lost still counts against those who are left.
- * Source: Microsoft, "Understanding cluster and pool quorum" (dynamic quorum, dynamic witness), whose table of what each
- * size survives test/cluster/quorum/dynamicQuorum.test.ts reproduces.
+ * Dynamic quorum of a Windows failover cluster, in which votes follow the membership. The cluster database records who
+ * has a vote and changes only while there is quorum, so a node that was just lost still counts against the survivors.
+ * Source: Microsoft, "Understanding cluster and pool quorum" (dynamic quorum, dynamic witness).
+ * test/cluster/quorum/dynamicQuorum.test.ts reproduces its table of the failures that each cluster size survives.
  */
 export interface DynamicQuorum {
-  /** 1 = the node is a member of the cluster; 1 = it has a vote. */
+  /** Per node: 1 if it is a member of the cluster, and 1 if it has a vote. */
   readonly member: Int32Array;
   readonly vote: Int32Array;
-  /** One cell each: 1 = a witness is configured and reachable; 1 = it has a vote at present. */
+  /** One cell each: 1 if a witness is configured and reachable, and 1 if it currently has a vote. */
   readonly witnessUp: Int32Array;
   readonly witnessVote: Int32Array;
 }
 
-/** A new cluster of `nodes` members; call `balanceVotes` before judging. */
+/** Creates a cluster of `nodes` members. Call `balanceDynamicVotes` before evaluating quorum. */
 export function newDynamicQuorum(nodes: number, witness: boolean): DynamicQuorum {
   return {
     member: new Int32Array(nodes).fill(1),
@@ -26,8 +26,8 @@ export function newDynamicQuorum(nodes: number, witness: boolean): DynamicQuorum
 }
 
 /**
- * Do these survivors hold more than half of the votes as last balanced? `alive[node]` is 1 for the members of one
- * partition; `withWitness` says whether that partition holds the witness.
+ * Returns whether the survivors hold more than half of the last assigned votes. `alive[node]` is 1 for the members of
+ * one partition, and `withWitness` is whether that partition holds the witness.
  */
 export function survives(quorum: DynamicQuorum, alive: ArrayLike<number>, withWitness: boolean): boolean {
   const { vote, witnessVote } = quorum;
@@ -38,8 +38,9 @@ export function survives(quorum: DynamicQuorum, alive: ArrayLike<number>, withWi
 }
 
 /**
- * The survivors, having kept quorum, strike the votes of those who are gone and make the number of votes odd: with an
- * even number of members the witness votes, or, without one, a member has to lose its vote: then the answer is yes.
+ * Removes the votes of lost nodes after the survivors have kept quorum, and gives the witness a vote if the number of
+ * members is even.
+ * @returns true if the total is still even, so that one member must lose its vote.
  */
 export function recount(quorum: DynamicQuorum, alive: ArrayLike<number>): boolean {
   const { member, vote, witnessUp, witnessVote } = quorum;
@@ -54,7 +55,10 @@ export function recount(quorum: DynamicQuorum, alive: ArrayLike<number>): boolea
   return even && witnessVote[0] === 0;
 }
 
-/** Counts the votes anew; of an even number of members without a witness `without(candidates)` loses its vote. */
+/**
+ * Reassigns the votes. With an even number of members and no witness, the member that `pickNonVoter` returns loses its
+ * vote.
+ */
 export function balanceVotes(
   quorum: DynamicQuorum,
   alive: ArrayLike<number>,

@@ -1,9 +1,9 @@
 import { fieldView, type GroupPlan, type Layout } from "../../../kernel/world.js";
 import type { DynamicQuorum } from "./dynamicQuorum.js";
 
-/** Dynamic quorum in a world. */
+/** Dynamic quorum state, as views into a world. */
 export interface DynamicVotes extends DynamicQuorum {
-  /** One cell: 1 = one of an even number of members has no vote, and which one is not drawn yet. */
+  /** One cell: 1 if one of an even number of members must lose its vote, and which one has not been drawn yet. */
   readonly owed: Int32Array;
 }
 
@@ -19,7 +19,7 @@ export function dynamicVotesOf(layout: Layout, cells: Int32Array): DynamicVotes 
   };
 }
 
-/** The database of a cluster, which all its members share: who is one and who has a vote. */
+/** Returns the state groups of the cluster database that all members share: who is a member and who has a vote. */
 export function dynamicGroups(nodes: number): GroupPlan[] {
   const parent = Array.from({ length: nodes }, (_, node) => node);
   return [

@@ -6,7 +6,7 @@ import type { About } from "../../section.js";
 import { domainNamed, type WrittenDomain, zonesIn } from "../../site/sitesSection.js";
 import type { QuorumBlock, WrittenQuorum } from "./quorumSchema.js";
 
-/** What the checks of a quorum read of a scenario. */
+/** The scenario fields that quorum validation reads. */
 export interface QuorumDocument {
   readonly quorum?: WrittenQuorum | undefined;
   readonly network?: WrittenNetwork | undefined;
@@ -14,7 +14,7 @@ export interface QuorumDocument {
   readonly architecture?: string | undefined;
 }
 
-/** What of a quorum cannot be: racks nobody knows, options that mean nothing or exclude one another. */
+/** Returns findings for an invalid `quorum:` section: unknown racks, and options that have no effect or conflict. */
 export function quorumFindings(written: QuorumDocument, about: About): Finding[] {
   return [...namedFindings(written), ...policyFindings(written, about)];
 }
@@ -44,7 +44,7 @@ function namedFindings(written: QuorumDocument): Finding[] {
   return found;
 }
 
-/** Options that only one policy has, and whose they are. */
+/** Options that belong to a single policy, with the product that they come from. */
 const OPTIONS = [
   {
     policy: "votequorum",
@@ -72,7 +72,7 @@ function strayOptions(block: QuorumBlock, policy: string): Finding[] {
   );
 }
 
-/** Options of a quorum that mean nothing under its policy, or exclude one another. */
+/** Returns findings for options that have no effect under the policy, or that conflict. */
 function policyFindings(written: QuorumDocument, about: About): Finding[] {
   const { nodes, design } = about;
   const { quorum, architecture } = written;
@@ -99,11 +99,13 @@ function tooMany(nodes: number | undefined, quorum: QuorumDocument["quorum"]): F
   return [{ path: at("policy", quorum), message, suggestion: "majority" }];
 }
 
-/** The place of a field, or of the word that stands for the whole block. */
+/** Returns the path of a field, or of `quorum:` itself if it is written as a single word. */
 const at = (key: string, quorum: QuorumDocument["quorum"]): PathPart[] =>
   typeof quorum === "string" ? ["quorum"] : ["quorum", key];
 
-/** What is refused is what votequorum(5) and exec/votequorum.c of corosync 3.1 refuse, ignore or switch off in silence. */
+/**
+ * Rejects what Corosync 3.1 rejects, ignores or silently disables, according to votequorum(5) and exec/votequorum.c.
+ */
 function votequorumFindings(block: QuorumBlock, written: QuorumDocument, nodes: number | undefined): Finding[] {
   const { twoNode, autoTieBreaker, lastManStanding, allowDownscale, device, waitForAll, tieBreaker, witness } = block;
   const found: Finding[] = [];
@@ -139,7 +141,7 @@ function votequorumFindings(block: QuorumBlock, written: QuorumDocument, nodes: 
   return [...found, ...namesFound(block, written, nodes)];
 }
 
-/** Nodes and racks that options name and nobody knows. */
+/** Returns findings for unknown nodes and racks in the votequorum options. */
 function namesFound(
   { autoTieBreaker, device }: QuorumBlock,
   written: QuorumDocument,
@@ -164,7 +166,7 @@ function namesFound(
   return found;
 }
 
-/** Autopilot counts servers, one vote each, of a replicated state machine. */
+/** Validates the `autopilot` policy, which needs a replicated state machine whose servers have one vote each. */
 function autopilotFindings(
   { tieBreaker, witness, redundancyZones }: QuorumBlock,
   { sites = [], quorum }: QuorumDocument,
@@ -192,7 +194,7 @@ function autopilotFindings(
   return found;
 }
 
-/** A Windows failover cluster counts one vote a node, or none, and decides itself. */
+/** Validates the `dynamic` policy, in which the cluster itself gives each node one vote or none. */
 function dynamicFindings({ tieBreaker, witness }: QuorumBlock, { network }: QuorumDocument): Finding[] {
   const found: Finding[] = [];
   if (tieBreaker !== undefined) {

@@ -10,7 +10,7 @@ import type { QuorumSpec, VotequorumSpec, WitnessSpec } from "../quorumSpec.js";
 import type { QuorumDocument } from "./quorumChecks.js";
 import type { QuorumBlock } from "./quorumSchema.js";
 
-/** How a validated scenario decides who may go on; undefined when it does not say. */
+/** Builds the quorum spec of a validated scenario, or returns undefined if it specifies neither quorum nor votes. */
 export function quorumOf(
   { quorum, network, sites }: QuorumDocument,
   { nodes, defaults }: Ground,
@@ -70,7 +70,7 @@ function witnessOf(
 
 type WrittenDevice = QuorumBlock["device"];
 
-/** Corosync's options as a validated scenario gives them. */
+/** Builds Corosync's votequorum options from a validated scenario. */
 function votequorumOf(written: QuorumBlock, defaults: Defaults): VotequorumSpec {
   const { twoNode, waitForAll, autoTieBreaker, lastManStanding, lastManStandingWindow, allowDownscale } = written;
   const window = (): NonNullable<typeof lastManStandingWindow> =>
@@ -89,7 +89,7 @@ function votequorumOf(written: QuorumBlock, defaults: Defaults): VotequorumSpec 
   };
 }
 
-/** The device as a witness: how it fails, where it stands, and its votes. */
+/** Converts a quorum device to a witness, with its failure behavior, location and votes. */
 function deviceWitness(written: WrittenDevice, nodes: number) {
   const device = blockOf(written);
   if (device === undefined) return undefined;
@@ -99,7 +99,7 @@ function deviceWitness(written: WrittenDevice, nodes: number) {
 
 const blockOf = (written: WrittenDevice) => (typeof written === "string" ? { algorithm: written } : written);
 
-/** node-1 is node 0. */
+/** Converts a node name to its index: node-1 is node 0. */
 const nodeNamed = (name: string): number => Number(name.slice("node-".length)) - 1;
 
 function tieOf(written: string): "lowest" | "highest" | readonly number[] {

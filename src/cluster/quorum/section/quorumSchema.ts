@@ -29,7 +29,7 @@ const device = z
     "corosync-qdevice, model net: a daemon elsewhere that gives its votes (ffsplit 1, lms nodes - 1) to one group.",
   );
 
-/** Options of corosync's votequorum, in the words of votequorum(5) as a scenario spells them. */
+/** The options of Corosync's votequorum(5), as a scenario spells them. */
 const votequorumFields = {
   twoNode: z
     .boolean()
@@ -61,7 +61,7 @@ const votequorumFields = {
 
 const policy = z.enum(["majority", "votequorum", "dynamic", "autopilot", "none"]);
 
-/** Who may go on: `quorum:`, a policy or a block. */
+/** Schema of the `quorum:` section, which is a policy name or a block. */
 export const quorum = z
   .union([
     policy,

@@ -14,13 +14,13 @@ type Whole = {
   readonly sites?: SitesSpec | undefined;
 };
 
-/** `quorum:` of a scenario: who may go on. */
+/** The `quorum:` section of a scenario, which says which nodes may keep serving in a partition. */
 export const quorum = section({
   schema,
   reads: ["network", "sites", "nodes", "nodeClasses", "architecture"],
   spec: quorumOf,
   findings: quorumFindings,
-  /** What lets two groups go on, or keeps every group from going on. */
+  /** Warns about configurations in which two groups can both serve, or none can. */
   warnings(spec: Whole, { design, onPlatform }) {
     const { network, quorum, fencing, sites = [] } = spec;
     const { policy = "none", votequorum } = quorum ?? {};

@@ -10,16 +10,20 @@ import { keepsHours } from "../../node/fault.js";
 import { Role } from "../../vocabulary.js";
 import type { CalendarSpec } from "./calendarSection.js";
 
-/** Seconds by which crews go home later: what takes exactly the rest of their day is done on that day, however times are rounded. */
+/**
+ * The seconds by which crews stay late, so that a repair that takes exactly the rest of the day finishes that day
+ * despite rounding.
+ */
 const LAST_MOMENT = 0.01;
 
-/** Does any repair of the cluster wait for working hours? */
+/** Returns whether any repair in the cluster waits for working hours. */
 export const usesCalendar = ({ plant, faults }: Cluster): boolean =>
   plant.workingHours !== undefined && faults.some(keepsHours);
 
 /**
- * The week of those who repair. It runs only while there is something to repair: a failure comes at any moment of a week alike,
- * and from then on all repairs share the same nights and weekends. Where what was repaired may fail again soon, it runs on for another week.
+ * The working week of the repair crews. It runs only while something needs repair: a failure is equally likely at any
+ * time of the week, and from then on all repairs share the same nights and weekends. If a repaired component may fail
+ * again soon, it runs for another week.
  */
 export const calendar: ClusterPart = {
   name: "calendar",
@@ -31,7 +35,10 @@ export const calendar: ClusterPart = {
     const turns = turnsOf(phases);
     const runsOn = parts.some(({ mode }) => mode.repeats) ? spec.days : 0;
     return {
-      /** 0 = nobody looks; else 1 + the turn of the week. And how many working days it runs on though nobody is needed. */
+      /**
+       * "turn" is 0 while the calendar is stopped, otherwise 1 + the phase of the week. "more" is how many working days
+       * it keeps running after the last repair.
+       */
       groups: [{ name: "week", size: 1, fields: { turn: "value", more: "value" } }],
       activities: { weekTurns: { of: "week" } },
       choices: { weekday: { of: "week" }, holiday: { of: "week" } },
@@ -87,7 +94,7 @@ export const calendar: ClusterPart = {
   },
 };
 
-/** A part of the week in which neither the pace of repairs nor the price of downtime changes. */
+/** A span of the week in which neither the speed of repairs nor the price of downtime changes. */
 interface WeekPhase {
   /** Seconds since the start of work on Monday, and duration in seconds. */
   readonly from: number;
@@ -129,7 +136,10 @@ export function listWeekPhases({ days, hours, holiday, prices }: CalendarSpec): 
   });
 }
 
-/** Of each turn of a week: how likely it is to be met at any moment, how long it lasts, and what is left of it when it is met. */
+/**
+ * Returns for each phase of the week the probability that a random moment falls in it, its full duration, and its
+ * remaining duration from such a moment.
+ */
 function turnsOf(phases: readonly WeekPhase[]) {
   return {
     weights: phases.map(({ length, probability }) => (length * probability) / (7 * DAY)),

@@ -9,12 +9,12 @@ import { byCrews, type CrewWork, needlessFor } from "../crewWork.js";
 
 /** When repair crews work. */
 export interface CalendarSpec {
-  /** Working days a week, in a row, and seconds of work in each. */
+  /** The number of consecutive working days per week, and the seconds of work in each. */
   readonly days: number;
   readonly hours: number;
-  /** Probability that one of them is a holiday. */
+  /** The probability that a working day is a holiday. */
   readonly holiday: number;
-  /** True where it matters what hour it is though nothing is broken: the week then begins on a Monday, and never stands still. */
+  /** True if the time of day matters even when nothing has failed. The week then starts on a Monday and never stops. */
   readonly runsAlways?: boolean;
   /** How the price of downtime varies; absent if it is the same throughout the week. */
   readonly prices?: PriceProfile;
@@ -39,7 +39,7 @@ type Document = PricedDocument & {
   readonly objectives?: { readonly hours?: unknown; readonly days?: unknown } | undefined;
 };
 
-/** `workingHours:` of a scenario. */
+/** The `workingHours:` section of a scenario. */
 export const workingHours = section({
   schema,
   spec({ workingHours: written, objectives, downtimeCost }: Document, { defaults }): CalendarSpec | undefined {
@@ -64,7 +64,7 @@ export const workingHours = section({
       return [{ path: ["workingHours", "holidays"], message: "leave no day on which anybody works" }];
     return [];
   },
-  /** In a chain nights and weekends end at random moments. */
+  /** In a Markov chain, nights and weekends end at random times. */
   warnings(spec: Whole & CrewWork, { isSolved }) {
     if (!spec.workingHours) return [];
     if (!byCrews(spec).every(({ aroundTheClock }) => aroundTheClock))
@@ -72,6 +72,6 @@ export const workingHours = section({
     const text = "whoever repairs here works around the clock (repairContract): working hours change nothing";
     return byCrews(spec).length > 0 ? [{ code: "hours-not-kept", text }] : needlessFor(spec, "working hours");
   },
-  /** What a repair may have to wait for at least once. */
+  /** The longest break that a repair may have to wait through at least once. */
   delays: ({ workingHours: asked }: Whole) => (asked ? [deterministic({ value: (8 - asked.days) * DAY })] : []),
 });

@@ -61,14 +61,16 @@ export const pricing: ClusterPart = {
 
 const ALWAYS: Times = { hours: range(24), months: range(12) };
 
-/** The times of each demand period, followed by the hours of lowest demand. */
+/** Returns the times of each demand period, followed by the hours of lowest demand. */
 function listPeriods({ periods, plant: { pattern } }: Cluster): Times[] {
   const lowest = pattern && Math.min(...pattern.hours);
   const quiet = { ...ALWAYS, hours: ALWAYS.hours.filter((hour) => pattern?.hours[hour] === lowest) };
   return [...(periods?.periods ?? [ALWAYS]), quiet];
 }
 
-/** The mean price over some times and, if it is known, a phase of the week, as a multiple of the average price. */
+/**
+ * Returns the mean price over the given times and, if known, a phase of the week, as a multiple of the average price.
+ */
 function priceAt(
   profile: PriceProfile,
   pattern: PatternSpec | undefined,
@@ -96,7 +98,7 @@ function priceAt(
   );
 }
 
-/** The fraction of an hour or month that is among the `busiest` ones with the most demand. Ties share equally. */
+/** Returns the fraction of an hour or month that falls among the `busiest` ones by demand. Ties share equally. */
 function coverPeak(demands: readonly number[], busiest: number, at: number): number {
   const higher = demands.filter((demand) => demand > demands[at]!).length;
   const tied = demands.filter((demand) => demand === demands[at]).length;

@@ -1,8 +1,8 @@
 import type { ClusterPart } from "../../clusterPart.js";
 
 /**
- * Spare parts on a shelf, of which each repair by a crew takes one. What the shelf lacks is on order, one by one: as many as were
- * taken, and one more for each repair that waits (base stock, S − 1 and S).
+ * A stock of spare parts, of which each crew repair takes one. It follows an (S − 1, S) base-stock policy: one part is
+ * on order for each that was taken, and one more for each waiting repair.
  */
 export const stock: ClusterPart = {
   name: "stock",

@@ -6,11 +6,11 @@ import type { Law } from "../../../kernel/distributions/law.js";
 import { section } from "../../section.js";
 import { type CrewWork, needlessFor } from "../crewWork.js";
 
-/** Spare parts on a shelf. */
+/** A stock of spare parts. */
 export interface StockSpec {
-  /** How many there are when nothing is broken. */
+  /** The number of parts in stock when nothing has failed. */
   readonly parts: number;
-  /** From the order of one to its being there. */
+  /** The lead time from ordering a part to its arrival. */
   readonly reorder: Law;
 }
 
@@ -24,7 +24,7 @@ const schema = block({
 type Document = { readonly spareParts?: z.output<typeof schema> | undefined };
 type Whole = { readonly spareParts?: StockSpec | undefined };
 
-/** Of a specification, what nodes have several of. */
+/** The fields of a specification that show whether nodes have redundant components. */
 interface Redundant {
   readonly classes: readonly { readonly modes: readonly { readonly parts: { count: number; need: number } }[] }[];
 }
@@ -32,7 +32,7 @@ interface Redundant {
 const SWAPS =
   "what the replacement of a redundant part waits for: crews, their working hours, a part on the shelf (parts.swap is all it takes)";
 
-/** `spareParts:` of a scenario. */
+/** The `spareParts:` section of a scenario. */
 export const spareParts = section({
   schema,
   spec({ spareParts: written }: Document, { defaults }): StockSpec | undefined {

@@ -2,28 +2,34 @@ import { deterministic } from "../../../kernel/distributions/deterministic.js";
 import type { Law } from "../../../kernel/distributions/law.js";
 import { uniform } from "../../../kernel/distributions/uniform.js";
 
-/** Attempts until one succeeds. */
+/** The timing of a client's retries until one succeeds. */
 export interface Backoff {
-  /** From the fault to the first attempt after it: anywhere in a first wait, as clients do not keep step. */
+  /**
+   * Time from the fault to the first attempt after it. Uniform over the first wait, because clients are not
+   * synchronized.
+   */
   readonly phase: Law;
-  /** From the start of the k-th attempt that fails to the start of the next. The last one stands for all after it. */
+  /**
+   * Time from the start of the k-th failed attempt to the start of the next. The last entry applies to all later
+   * attempts.
+   */
   readonly waits: readonly Law[];
 }
 
 interface Waits {
-  /** The first wait, seconds; > 0. */
+  /** The first wait, in seconds. Must be positive. */
   readonly first: number;
-  /** It is doubled each time, to this at most. */
+  /** The cap on the wait, which doubles after each attempt. */
   readonly most: number;
-  /** Each wait is drawn evenly between 1 − jitter and 1 + jitter times that; 0 to 1. */
+  /** Each wait is multiplied by a factor drawn uniformly from 1 − jitter to 1 + jitter. Between 0 and 1. */
   readonly jitter: number;
   /** Seconds that an attempt takes to fail. */
   readonly vain: number;
 }
 
 /**
- * Exponential back-off with the factor 2, as TCP, Kafka and the Redis clients have it. With `most` = `first` and no jitter the
- * attempts keep one interval, and the first after any moment that does not depend on them is U(0, interval) later.
+ * Creates an exponential backoff with factor 2, as used by TCP, Kafka and the Redis clients. With `max` = `first` and
+ * no jitter, attempts come at a fixed interval, and the first one after an independent moment is U(0, interval) later.
  */
 export function backoff({ first, most, jitter, vain }: Waits): Backoff {
   const waits: Law[] = [];
@@ -38,5 +44,5 @@ function jittered(wait: number, jitter: number, vain: number): Law {
   return uniform({ from: vain + wait * (1 - jitter), to: vain + wait * (1 + jitter) });
 }
 
-/** The wait after attempt `k`, from 0. */
+/** Returns the wait after attempt `k`, counted from 0. */
 export const waitAfter = ({ waits }: Backoff, k: number): Law => waits[Math.min(k, waits.length - 1)]!;

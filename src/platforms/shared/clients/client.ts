@@ -7,13 +7,13 @@ import type { ClientsWay } from "./clientsWay.js";
 
 const FIELDS = ["told", "learnt", "held", "wasHeld", "attempts", "resends", "reached"] as const;
 
-/** The cells of one client of the service. */
+/** The state of one client of the service. */
 export interface Client {
-  /** 1 once whoever is asked can know where the service is. */
+  /** 1 once the service's new location can be discovered. */
   readonly told: Int32Array;
-  /** Steps of learning that are behind; with all of them, who asks is told the truth. */
+  /** Number of discovery steps completed. After the last one, a lookup returns the new location. */
   readonly learnt: Int32Array;
-  /** 1 while it waits for an answer that never comes, and whether it ever did. */
+  /** `held` is 1 while the client waits for a reply that will never come, and `wasHeld` if it ever did. */
   readonly held: Int32Array;
   readonly wasHeld: Int32Array;
   readonly attempts: Int32Array;
@@ -21,7 +21,7 @@ export interface Client {
   readonly reached: Int32Array;
 }
 
-/** The plan of its group in a layout. */
+/** Declaration of the client's state group in a world layout. */
 export const CLIENT = {
   name: "client",
   size: 1,
@@ -36,7 +36,10 @@ export function clientIn(layout: Layout, cells: Int32Array): Client {
 export const ACTIVITIES = ["learn", "give up", "resend", "attempt"] as const;
 const Activity = { LEARN: 0, GIVE_UP: 1, RESEND: 2, ATTEMPT: 3 } as const;
 
-/** What a client does between the fault and being served; its activities and its choice are numbered from those given on. */
+/**
+ * Activity handlers for a client, from the fault until it is served again. Its activities are numbered from `first`,
+ * and its one choice is `choice`.
+ */
 export class ClientHandlers {
   private readonly way: ClientsWay;
   private readonly first: number;
@@ -48,7 +51,7 @@ export class ClientHandlers {
     this.choice = choice;
   }
 
-  /** Its request is refused, or waits for an answer. */
+  /** Starts the client, whose request is either refused or left waiting for a reply. */
   begin(client: Client, declare: Declare): void {
     const { held, retry } = this.way;
     const waits = held !== undefined && declare.choose(this.choice, 0, [held.share, 1 - held.share]) === 0;
@@ -58,14 +61,17 @@ export class ClientHandlers {
     if (waits && held.resend) this.start(declare, Activity.RESEND, waitAfter(held.resend, 0));
   }
 
-  /** The mark of the servers, once, from which on a client can learn. */
+  /** Starts discovery when the servers first signal that the new location is available. */
   told(client: Client, declare: Declare): void {
     if (client.told[0] === 1) return;
     client.told[0] = 1;
     this.learnNext(client, declare);
   }
 
-  /** The service is back where it was: who still waits for it has nothing to learn, and is answered as soon as the request is there. */
+  /**
+   * Handles recovery on the same node. A client that is still waiting needs no discovery, and gets its reply as soon as
+   * its request arrives.
+   */
   kept(client: Client, declare: Declare): void {
     if (client.held[0] === 0) return this.told(client, declare);
     client.told[0] = 1;
@@ -73,7 +79,7 @@ export class ClientHandlers {
     if (!this.way.held?.resend) reach(client, declare);
   }
 
-  /** Nothing will ever be told: it gives up trying, too. */
+  /** Cancels all attempts, for when the service will never be restored. */
   despair(declare: Declare): void {
     for (const activity of Object.values(Activity)) declare.cancel(this.first + activity, 0);
   }

@@ -2,8 +2,8 @@ import type { z } from "zod";
 import { block, count, duration, share } from "../../../input/document/fields.js";
 
 /**
- * `clients:` among the settings of a platform. Every platform has the same fields, of which its presets fill those that are on the way
- * of its clients; what is left out, or 0, is not on it.
+ * Schema of the `clients:` block in a platform's settings. All platforms have the same fields, and their presets fill
+ * in those that apply to their clients. A field that is omitted or 0 does not apply.
  */
 export const clientsSettings = block({
   attached: share.describe("Clients whose connection is with the node struck; all unless told.").optional(),
@@ -27,7 +27,7 @@ export const clientsSettings = block({
 
 export type ClientsSettings = z.output<typeof clientsSettings>;
 
-/** What every platform's settings may have beside its own. */
+/** The `clients:` block that every platform accepts in addition to its own settings. */
 export interface HasClients {
   readonly clients?: ClientsSettings | undefined;
 }

@@ -5,40 +5,44 @@ import type { Step } from "../incident/steps.js";
 import { type Backoff, backoff } from "./backoff.js";
 import type { ClientsSettings } from "./clientsSettings.js";
 
-/** The way of the clients from a fault to being served again. */
+/** How clients get from a fault to being served again. */
 export interface ClientsWay {
-  /** When whoever they ask can know: as soon as the service serves again, or when the model marks ANNOUNCED. */
+  /**
+   * When the new location becomes discoverable: as soon as the service is restored, or when the model marks
+   * `ANNOUNCED`.
+   */
   readonly told: "served" | "announced";
-  /** What must pass from then on until a client that asks is told the truth. */
+  /** The discovery steps from then until a client's lookup returns the new location. */
   readonly learn: readonly Step[];
-  /** Their attempts; absent: they are told, and come at once. */
+  /** How clients retry. If absent, they are notified and reconnect at once. */
   readonly retry?: Backoff;
-  /** What holds those up that wait for an answer of the node struck; absent: it refuses them at once. */
+  /** What blocks clients that wait for a reply from the failed node. If absent, the node refuses them at once. */
   readonly held?: Held;
 }
 
-/** A request without an answer. */
+/** A request that gets no reply. */
 interface Held {
-  /** Share of the clients that it befalls. */
+  /** Fraction of the clients that are blocked. */
   readonly share: number;
-  /** From the fault until it is given up; absent: never by the client itself. */
+  /** Time from the fault until the request times out. If absent, the client never gives up. */
   readonly silence?: Law;
-  /** TCP sends it again; what meets a new owner of the address is refused at once. */
+  /** TCP retransmissions of the request. One that reaches a new owner of the address is refused at once. */
   readonly resend?: Backoff;
-  /** Attempts of these clients: each in vain takes its time. */
+  /** How these clients retry. Each failed attempt takes the connect timeout. */
   readonly retry?: Backoff;
 }
 
-/** Clients that are told at once, or never lose the service: those of a library on the node itself. */
+/** Recovery of clients that are notified at once or never lose the service, such as a library on the node itself. */
 export const AT_ONCE: ClientsWay = { told: "served", learn: [] };
 
-/** net/ipv4/tcp_timer.c: the longest between two retransmissions (TCP_RTO_MAX). */
+/** The longest interval between two TCP retransmissions (net/ipv4/tcp_timer.c). */
 const RESEND_MOST = 120;
 
 /**
- * The way as settings have it. Each step is passed by a client at a moment of its own: a cached name, a driver's look and
- * a load balancer's check come anywhere in their interval. `silent`: the node that is struck answers nothing.
- * @throws RangeError when a range is none.
+ * Builds the client recovery from the `clients:` settings. A client passes each step at its own random phase: DNS
+ * expiry, a driver's refresh and a load balancer's check fall uniformly within their intervals.
+ * @param silent whether the failed node is unresponsive.
+ * @throws RangeError if the lower bound of a range exceeds its upper bound.
  */
 export function clientsWay(settings: ClientsSettings = {}, silent = false): ClientsWay {
   const { connect = 0 } = settings;

@@ -16,15 +16,18 @@ interface ClientWorld extends World {
 }
 
 /**
- * The model of an incident with a client of the service in it, which goes on where that of the servers ends: at its end it
- * marks REACHED. What the servers do is theirs, draw by draw. What a client must learn it can only learn once they have
- * recovered; an answer that never comes it awaits from the fault on.
+ * Adds a client to an incident model. The result continues after the servers have recovered, and marks
+ * `CLIENTS_RECOVERED` at its end. The servers' random draws are unchanged. Discovery starts only once the servers have
+ * recovered, while a blocked request waits from the fault on.
  */
 export function withClients(server: Model, way: ClientsWay): Model {
   return inOneRow(server, way) ?? sideBySide(server, way);
 }
 
-/** Where one thing simply follows another these are steps after those of the servers, whose law may then be known exactly. */
+/**
+ * Appends the client's steps to those of the servers, so that the total may have an exact distribution. Returns
+ * undefined if recovery is not purely sequential.
+ */
 function inOneRow(server: Model, { told, learn, retry, held }: ClientsWay): StepsModel | undefined {
   const steps = stepsOf(server);
   if (!steps || told !== "served" || held) return undefined;
@@ -36,7 +39,9 @@ function inOneRow(server: Model, { told, learn, retry, held }: ClientsWay): Step
   return inSteps([...steps, ...after.map((step) => ({ ...step, name: `clients: ${step.name}` }))]);
 }
 
-/** The servers' world and the client's in one; the servers' activities come first. */
+/**
+ * Combines the servers and a client into one model in which they run concurrently. The servers' activities come first.
+ */
 export function sideBySide(server: Model, way: ClientsWay): Model<ClientWorld> {
   const servers = new PendingActivities(server);
   const layout = withGroup(withGroup(server.layout, servers.plan), CLIENT);
@@ -45,7 +50,10 @@ export function sideBySide(server: Model, way: ClientsWay): Model<ClientWorld> {
   const handlers = new ClientHandlers(way, own, server.choices.length);
   const toldBy = way.told === "served" ? Mark.RESTORED : Mark.ANNOUNCED;
 
-  /** Lets the servers act, in a way that their client hears of it; it despairs when they have nothing more to do. */
+  /**
+   * Runs a server handler and passes its marks to the client, which gives up when the servers have no pending activity
+   * left.
+   */
   function act(world: ClientWorld, declare: Declare, does: (heard: Declare) => void): void {
     const { client, pending } = world;
     const hear = (mark: number) => {
@@ -86,9 +94,11 @@ export function sideBySide(server: Model, way: ClientsWay): Model<ClientWorld> {
 }
 
 /**
- * The model of one incident to the end of it that clients see: it marks REACHED when they are served again, and all else as
- * the protocol's own incident does, at the same times.
- * `lasts`: when a passing fault ends; `absences`: members that are away meanwhile. @throws RangeError when settings contradict one another.
+ * Builds the model of one incident up to the recovery of its clients, which it marks as `CLIENTS_RECOVERED`. All other
+ * marks occur at the same times as in the protocol's own incident.
+ * @param faultDuration when a transient fault ends.
+ * @param absences other members that are down during the incident.
+ * @throws RangeError if the settings contradict each other.
  */
 export function clientsIncident(
   protocol: Protocol<object>,
@@ -101,13 +111,13 @@ export function clientsIncident(
   return withClients(protocol.incident(settings, fault, lasts, absences), way);
 }
 
-/** How the clients of a platform get back to the service after a fault. */
+/** Returns how the clients of a platform recover from a fault. */
 export const selectClientsWay = (protocol: Protocol<object>, settings: object, fault: FaultKind): ClientsWay =>
   protocol.clients?.(settings, fault) ?? clientsWay((settings as HasClients).clients, isSilent(fault));
 
 const GROUP = "pending";
 
-/** The numbers of a model's activities, and the plan of their group in a layout. */
+/** Tracks which of a model's activities are pending, in a state group of its own. */
 class PendingActivities {
   readonly plan: { readonly name: string; readonly size: number; readonly fields: { readonly pending: "value" } };
   private readonly firstOf: readonly number[];
@@ -126,12 +136,12 @@ class PendingActivities {
     return fieldView(layout, cells, GROUP, "pending");
   }
 
-  /** One has come to pass. */
+  /** Records that an activity has ended. */
   ended(pending: Int32Array, activity: number, subject: number): void {
     pending[this.firstOf[activity]! + subject] = 0;
   }
 
-  /** The same declarations, kept account of, and whose marks are heard. */
+  /** Wraps a scheduler so that it tracks pending activities and reports each mark to `onMark`. */
   watching(pending: Int32Array, declare: Declare, hear: (mark: number) => void): Declare {
     return {
       start: (activity, subject, law, speed) => {

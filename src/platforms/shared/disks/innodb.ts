@@ -1,7 +1,7 @@
 import { deterministic } from "../../../kernel/distributions/deterministic.js";
 import type { DiskReactions } from "../incident/disk.js";
 
-/** What a server of MySQL or MariaDB does, whichever cluster it is in. */
+/** How a MySQL or MariaDB server reacts to disk faults, in any kind of cluster. */
 export const INNODB_DISK: DiskReactions<"kill"> = {
   diskFull: {
     does: "the server waits for room for its binary log, and stays a member",

@@ -1,7 +1,7 @@
 import { deterministic } from "../../../kernel/distributions/deterministic.js";
 import type { DiskReaction } from "../incident/disk.js";
 
-/** What a Redis server does whose disk hangs, whoever watches it. */
+/** How a Redis server reacts to a hung disk, under Sentinel or in a cluster. */
 export const SLOW_APPEND: DiskReaction<"freeze"> = {
   as: "freeze",
   after: deterministic({ value: 2 }),

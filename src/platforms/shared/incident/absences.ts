@@ -2,20 +2,20 @@ import { deterministic } from "../../../kernel/distributions/deterministic.js";
 import type { Law } from "../../../kernel/distributions/law.js";
 import type { Declare } from "../../../kernel/model.js";
 
-/** A member that is away beside the one that is struck: killed and started again, or frozen and let go on. */
+/** An outage of another member during an incident: it is killed and restarted, or frozen and resumed. */
 export interface Absence {
-  /** Its number among those that the protocol names (`Protocol.members`). */
+  /** The member's index in `PlatformFailoverModel.members`. */
   readonly member: number;
   readonly kind: "kill" | "freeze";
   /** Set if the member died with its host, so that nothing restarts it in place. */
   readonly hostLost?: true;
-  /** Seconds from the fault that the incident begins with. */
+  /** When the member goes down, in seconds from the fault that starts the incident. */
   readonly at: number;
-  /** Seconds until it is back; undefined: never. */
+  /** Seconds until the member returns, or undefined if it never does. */
   readonly lasts: number | undefined;
 }
 
-/** What the members of a protocol do when one goes and when it comes back. */
+/** How a protocol reacts when a member goes down and when it returns. */
 interface Handlers {
   goes(absence: Absence, declare: Declare): void;
   comes(absence: Absence, declare: Declare): void;
@@ -24,20 +24,23 @@ interface Handlers {
 const GOES = 0;
 const COMES = 1;
 
-/** The comings and goings of members, as two activities of a group that has one of each for every absence. */
+/** Schedules members going down and returning, as two activities in a state group with one entry per absence. */
 export class Absences {
   readonly activities: readonly { readonly name: string; readonly group: number }[];
   private readonly first: number;
   private readonly all: readonly Absence[];
 
-  /** `first`: the number of the first of its activities; `group`: the group with as many members as there are absences. */
+  /**
+   * @param first the index of the first of the two activities.
+   * @param group the state group that has one entry per absence.
+   */
   constructor(first: number, group: number, all: readonly Absence[]) {
     this.first = first;
     this.all = all;
     this.activities = ["member goes", "member comes"].map((name) => ({ name, group }));
   }
 
-  /** Those who are away from the start go now. */
+  /** Schedules the absences, and starts those that begin with the fault. */
   begin(declare: Declare, handlers: Handlers): void {
     for (const [i, { at }] of this.all.entries()) {
       if (at > 0) declare.start(this.first + GOES, i, after(at));

@@ -9,16 +9,19 @@ import type { StepsModel } from "./steps.js";
 
 /** The member that decides on a failover without serving clients itself: an operator, a monitor, a controller. */
 interface Coordinator {
-  /** Name of the activity of the incident that cannot end without it. */
+  /** Name of the incident's activity that cannot finish without the coordinator. */
   readonly decides: string;
-  /** Time from its loss until another instance runs in its place; undefined if only its return ends the absence. */
+  /**
+   * Returns the time from the coordinator's loss until another instance replaces it, or undefined if only its return
+   * ends the absence.
+   */
   replacement(absence: Absence): Law | undefined;
   /** Time from then until it can decide, for example a timeout that it counts from zero again. */
   readonly warmUp?: Law;
 }
 
 interface CoordinatedWorld extends World {
-  /** Absences that have begun and whose warm-up has not ended. */
+  /** Number of absences that have begun and whose warm-up has not ended. */
   readonly away: Int32Array;
   /** 1 while the decision is due and waits for the coordinator. */
   readonly waiting: Int32Array;
@@ -28,8 +31,9 @@ const STATE = { name: "coordinator", size: 1, fields: { away: "value", waiting: 
 const ACTIVITIES = ["coordinator lost", "coordinator returns", "coordinator replaced", "coordinator ready"];
 
 /**
- * Holds back the deciding activity of an incident while its coordinator is absent. The other activities go on meanwhile, and an absence
- * that begins after the decision changes nothing. Without absences the incident is returned as it is.
+ * Wraps an incident so that its deciding activity is held back while the coordinator is down. Other activities
+ * continue, and an absence that begins after the decision has no effect. Without absences, the incident is returned
+ * unchanged.
  */
 export function requireCoordinator(
   incident: Model,

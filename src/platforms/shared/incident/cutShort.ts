@@ -5,21 +5,21 @@ import type { Declare, Model } from "../../../kernel/model.js";
 import { fieldView, withGroup } from "../../../kernel/world.js";
 import { inSteps, type Step, type StepsModel } from "./steps.js";
 
-/** `met` counts what has come about of two things: the wait has begun, and the node is back. */
+/** `met` counts how many of two conditions hold: the wait has begun, and the node is back. */
 type WaitingWorld = ReturnType<StepsModel["newWorld"]> & { readonly met: Int32Array };
 
 const WAITING = { name: "waiting", size: 1, fields: { met: "value" } } as const;
 
 interface Return {
-  /** Seconds from the fault until the node is back; undefined: never. */
+  /** Seconds from the fault until the node returns, or undefined if it never does. */
   readonly after: number | undefined;
-  /** The step that waits for it; it and the one before it are always taken. */
+  /** The step that waits for the node. Neither it nor the step before it may be skipped. */
   readonly wait: Step;
-  /** True: the steps that follow then bring the service back on that node. */
+  /** True if the remaining steps then restore the service on that same node. */
   readonly keeps?: boolean;
 }
 
-/** Steps of which one waits for the node that was struck, and is over as soon as that is back. */
+/** Builds a step model in which one step waits for the failed node and ends early when that node returns. */
 export function cutShort(steps: readonly Step[], { after, wait, keeps }: Return): Model {
   const incident = inSteps(steps);
   if (after === undefined) return incident;
@@ -56,7 +56,10 @@ export function cutShort(steps: readonly Step[], { after, wait, keeps }: Return)
   return model;
 }
 
-/** Nobody takes over: after `before` the service waits for its node, and comes back there by `then`. */
+/**
+ * Builds an incident without failover: after the `before` steps, the service waits for its node to return and then
+ * recovers there through the `restart` steps.
+ */
 export function awaitingReturn(before: readonly Step[], after: number | undefined, then: readonly Step[]): Model {
   if (after === undefined) return inSteps(before);
   const wait: Step = { name: "node away", law: deterministic({ value: after }) };

@@ -9,7 +9,7 @@ export interface DelayedWorld extends World {
 
 const DELAY = { name: "delay", size: 1, fields: { begun: "value" } } as const;
 
-/** An incident that begins only after a wait, during which the service is down already. */
+/** Wraps an incident so that it starts only after a wait, during which the service is already down. */
 export function delayed(wait: Law, incident: Model): Model<DelayedWorld> {
   const layout = withGroup(incident.layout, DELAY);
   const WAIT = incident.activities.length;

@@ -1,29 +1,32 @@
 import type { Law } from "../../../kernel/distributions/law.js";
 import type { Step } from "./steps.js";
 
-/** The disk with the data has no room left, is so slow that no write returns, or answers all with an error. */
+/** Faults of the data disk: it is full, it is so slow that no write returns, or every access fails. */
 export const DISK_FAULTS = ["diskFull", "diskSlow", "diskLoss"] as const;
 export type DiskFault = (typeof DISK_FAULTS)[number];
 
 export const isOfDisk = (fault: string): fault is DiskFault => DISK_FAULTS.some((one) => one === fault);
 
-/** What a platform does with a fault of its disk. With neither `as` nor `steps` nobody notices, and writes fail as long as it lasts. */
+/**
+ * How a platform reacts to a disk fault. With neither `as` nor `steps`, the fault goes undetected and writes fail for
+ * as long as it lasts.
+ */
 export interface DiskReaction<Fault> {
-  /** For people: "the leader cannot write its log, and exits". */
+  /** Description for users, such as "the leader cannot write its log, and exits". */
   readonly does: string;
-  /** Where that was read; left out, the answer calls it assumed. */
+  /** Where this behavior is documented. If omitted, the result labels it as assumed. */
   readonly source?: string;
-  /** How long the node bears it before anything else happens. */
+  /** How long the node tolerates the fault before it reacts. */
   readonly after?: Law;
-  /** The fault that it is to the others from then on: "kill" where the process exits. */
+  /** The fault that the other nodes see from then on, such as "kill" if the process exits. */
   readonly as?: Fault;
-  /** What happens from then on, where it is like no other fault. */
+  /** The recovery steps from then on, if no other fault matches. */
   readonly steps?: readonly Step[];
 }
 
 export type DiskReactions<Fault> = Readonly<Record<DiskFault, DiskReaction<Fault>>>;
 
-/** The same reaction, whatever is wrong with the disk. */
+/** Returns the same reaction for every kind of disk fault. */
 export const anyDisk = <const Fault = never>(reaction: DiskReaction<Fault>): DiskReactions<Fault> => ({
   diskFull: reaction,
   diskSlow: reaction,

@@ -9,11 +9,11 @@ import { type Step, stepsOf } from "./steps.js";
 interface EndingWorld extends World {
   /** 1 once the fault is over. */
   readonly over: Int32Array;
-  /** 1 once the cluster has taken what was struck for failed. */
+  /** 1 once the cluster has declared the target failed. */
   readonly noticed: Int32Array;
-  /** 1 once the service is restored, by whom it may. */
+  /** 1 once the service is restored, on any node. */
   readonly restored: Int32Array;
-  /** 1 where what was struck has the service again, so that nothing was taken over. */
+  /** 1 if the original node serves again, so that there was no failover. */
   readonly kept: Int32Array;
 }
 
@@ -24,15 +24,22 @@ const ENDING = {
 } as const;
 
 /**
- * What a node still needs until it serves again that is back before anybody serves in its place. `noticed`: the cluster has taken it for
- * failed meanwhile, or somebody stands for election. Undefined: it is too late, and the cluster goes on.
+ * Returns the time a node needs to serve again when it comes back before another has replaced it, or undefined if it is
+ * too late and the failover continues. `detected` is whether the cluster has declared it failed or an election has
+ * started.
  */
 export type Returns<World> = (noticed: boolean, world: World) => Law | undefined;
 
-/** Who is back before the cluster has decided serves at once; whoever comes later finds another in its place, or soon will. */
+/**
+ * The default return policy: a node that comes back before the cluster has decided resumes at once, and a later one is
+ * replaced.
+ */
 export const inTime: Returns<World> = (noticed) => (noticed ? undefined : immediate());
 
-/** The step after which a node is too late: one that says so, that lets go what it had, or else detects. None where nobody takes over. */
+/**
+ * Returns the index of the step after which a returning node is too late: the one marked `decides`, else the one that
+ * releases the node's work, else the one that detects the fault. Returns undefined if there is no failover.
+ */
 function decisiveStep(steps: readonly Step[]): number | undefined {
   const ending = (...ways: Step["ends"][]) => steps.findIndex(({ ends }) => ways.includes(ends));
   if (ending("restored", "both") < 0) return undefined;
@@ -40,8 +47,9 @@ function decisiveStep(steps: readonly Step[]): number | undefined {
 }
 
 /**
- * An incident whose fault is over after `lasts` seconds: unless the service is restored by then, it comes back where it was, as `returns`
- * has it. Until it is back the cluster goes on as it would. `decidedAt`: the marks of its decision, unless it is made of steps.
+ * Wraps an incident so that its fault ends after `faultDuration` seconds. Unless the service is restored by then, it
+ * recovers in place as `returns` specifies. The failover proceeds normally until then.
+ * @param decidedAt the marks that signal the cluster's decision. Ignored for a step model.
  */
 export function endingAfter<Lost extends World>(
   lasts: number,
@@ -69,7 +77,7 @@ export function endingAfter<Lost extends World>(
     if (world.over[0] === 1) comeBack(world, declare);
   }
 
-  /** The same declarations, whose marks are heard. */
+  /** Wraps a scheduler to observe the incident's marks. */
   const heard = (world: Lost & EndingWorld, declare: Declare): Declare => ({
     start: (...args) => declare.start(...args),
     cancel: (...args) => declare.cancel(...args),
@@ -85,7 +93,7 @@ export function endingAfter<Lost extends World>(
     },
   });
 
-  /** Nobody has to take over any more. */
+  /** Cancels the failover and restores the service on the original node. */
   function keep(world: EndingWorld, declare: Declare): void {
     for (const [activity, { group: of }] of incident.activities.entries())
       for (let subject = 0; subject < layout.groups[of]!.size; subject++) declare.cancel(activity, subject);

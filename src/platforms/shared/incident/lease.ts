@@ -4,35 +4,41 @@ import { uniform } from "../../../kernel/distributions/uniform.js";
 import { nodeSessionsEnd } from "../../consul.js";
 import type { FaultKind } from "../../protocol.js";
 
-/** A lock that its holder keeps by renewing it, as it asks its store for it. Times in seconds. */
+/** A lock that its holder keeps by renewing it, with the parameters requested from the store. Times are in seconds. */
 export type Lock = { readonly ttl: number } & (
   | { readonly store: "etcd" }
-  /** `serfHealth`: the session ends with its node. `lockDelay`: for so long after that nobody gets the lock. */
+  /**
+   * With `serfHealth`, the session ends when its node fails. Nobody can acquire the lock for `lockDelay` after the
+   * session ends.
+   */
   | { readonly store: "consul"; readonly serfHealth: boolean; readonly lockDelay: number }
-  /** `looks`: between two looks of whoever waits for it. */
+  /** `pollInterval` is the time between two checks by a node that waits for the lock. */
   | { readonly store: "kubernetes"; readonly looks: number }
-  /** `pings`: between two of the client library, on which the session lives. */
+  /** `pingInterval` is the time between the client library's pings, which keep the session alive. */
   | { readonly store: "zookeeper"; readonly pings: number }
 );
 
-/** When a lock is free whose holder has failed: by its lease or by its session, whichever ends first. */
+/** When the lock of a failed holder becomes free: at the end of its lease or of its session, whichever comes first. */
 export interface Lease {
-  /** Seconds that it lives after the last renewal. */
+  /** Seconds for which the lease lasts after its last renewal. */
   readonly lives: number;
-  /** From then until another can take it; absent: the holder renews nothing itself. */
+  /** Time from expiry until another node can acquire the lock. Absent if the holder does not renew a lease itself. */
   readonly overdue?: Law;
-  /** From the fault until another can take it, whatever is left of the ttl; absent: it has no such session. */
+  /**
+   * Time from the fault until another node can acquire the lock, regardless of the remaining TTL. Absent if there is no
+   * such session.
+   */
   readonly sessionEnds?: Law | undefined;
 }
 
-/** The etcd lessor looks for expired leases every 500 ms (etcd lease/lessor.go). */
+/** The etcd lessor scans for expired leases every 500 ms (etcd lease/lessor.go). */
 export const LEASE_SCAN = uniform({ from: 0, to: 0.5 });
-/** ZooKeeper ends sessions at the next tick (tickTime), seconds. */
+/** ZooKeeper's tickTime in seconds. Sessions expire at the next tick. */
 const ZOO_TICK = 2;
 
 /**
- * The rules of each store. Consul waits twice the ttl. The Kubernetes API ends nothing itself: whoever waits counts the ttl from the last
- * renewal that it saw.
+ * Returns when a lock expires under the rules of its store. Consul waits twice the TTL. The Kubernetes API expires
+ * nothing itself: a waiting node counts the TTL from the last renewal it observed.
  */
 export function leaseOf(lock: Lock, fault: FaultKind): Lease {
   const { ttl } = lock;

@@ -7,8 +7,8 @@ import { exp } from "../../../kernel/math/maths.js";
 const SLICES = 64;
 
 /**
- * When the `rank`th of several waits ends that run side by side, independent of one another and each of bounded length.
- * The law is exact at the edges of 64 equal slices of its range, and uniform within each.
+ * Returns the distribution of the `rank`th shortest of several independent, bounded waits (an order statistic). It is
+ * exact at the edges of 64 equal slices of its range, and uniform within each slice.
  */
 export function nthToEnd(rank: number, waits: readonly Law[]): Law {
   const bound = (hazard: number) => waits.map((wait) => wait.inverseHazard(hazard)).sort((a, b) => a - b)[rank - 1]!;
@@ -25,7 +25,7 @@ export function nthToEnd(rank: number, waits: readonly Law[]): Law {
 export const firstToEnd = (waits: readonly Law[]): Law => nthToEnd(1, waits);
 export const lastToEnd = (waits: readonly Law[]): Law => nthToEnd(waits.length, waits);
 
-/** The probability that fewer than `rank` of the waits have ended at an age. */
+/** Returns the probability that fewer than `rank` of the waits have ended by `age`. */
 function fewerEnded(rank: number, waits: readonly Law[], age: number): number {
   let exactly = Array.from({ length: rank }, (_, ended): number => (ended === 0 ? 1 : 0));
   for (const wait of waits) {

@@ -5,14 +5,17 @@ import { immediate } from "../../../kernel/distributions/immediate.js";
 import type { Law } from "../../../kernel/distributions/law.js";
 import type { Step } from "./steps.js";
 
-/** One way through the steps: how probable it is, the seconds that are certain, and what is random of it. */
+/** One combination of taken and skipped steps: its probability, its fixed seconds and its random part. */
 interface Way {
   readonly weight: number;
   readonly certain: number;
   readonly random?: Law;
 }
 
-/** The law of all steps, one after another; undefined where two of them are random on the same way: there is no law for their sum. */
+/**
+ * Returns the distribution of the total duration of the steps, or undefined if two random steps can both be taken,
+ * because their sum has no closed form here.
+ */
 export function lawOfSteps(steps: readonly Step[]): Law | undefined {
   let ways: Way[] = [{ weight: 1, certain: 0 }];
   for (const { law, chance = 1 } of steps) {

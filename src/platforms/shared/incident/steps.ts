@@ -5,21 +5,21 @@ import type { Declare, Model } from "../../../kernel/model.js";
 import { layOut, type World } from "../../../kernel/world.js";
 import { createIncidentModel } from "./incidentModel.js";
 
-/** One stretch of an incident, from the end of the one before. */
+/** One phase of an incident, which starts when the previous one ends. */
 export interface Step {
   readonly name: string;
-  /** How long it lasts, in seconds. */
+  /** Distribution of the step's duration, in seconds. */
   readonly law: Law;
-  /** The probability that it is taken and not passed over; 1 by default. */
+  /** Probability that the step is taken rather than skipped. Default: 1. */
   readonly chance?: number;
   /**
-   * What the cluster knows or does at its end, or that its clients are
-   * served again; "letGo": until then what was lost stays where it was.
+   * The milestone at the step's end: the failure is "detected", the service is "restored", or "both". "letGo" releases
+   * the lost node's work, which stayed bound to it until then. "reached" means that clients are served again.
    */
   readonly ends?: "detected" | "letGo" | "restored" | "both" | "reached";
-  /** True: until its end a node that is back keeps its place, even if it was taken for failed before. */
+  /** True if a node that returns before this step ends keeps its role, even if it was already declared failed. */
   readonly decides?: boolean;
-  /** True: it is the node struck that serves at its end, so that there was no failover. */
+  /** True if the failed node itself serves at the step's end, so that there was no failover. */
   readonly keeps?: true;
 }
 
@@ -27,20 +27,20 @@ interface StepsWorld extends World {
   readonly served: Int32Array;
 }
 
-/** A model that can tell its steps, so that its times need not be sampled. */
+/** An incident model that exposes its steps, so that its times need not be sampled. */
 export interface StepsModel extends Model<StepsWorld> {
   readonly steps: readonly Step[];
 }
 
-/** The steps of an incident, where it is made of them. */
+/** Returns the steps of an incident, or undefined if it is not a step model. */
 export const stepsOf = (incident: object): readonly Step[] | undefined =>
   "steps" in incident ? (incident as StepsModel).steps : undefined;
 
 const WHOLE = 0;
 
 /**
- * The model of an incident in which one thing follows another: the steps in their order, each once. No steps: the
- * fault is never seen. Names must differ.
+ * Builds the model of an incident that runs the steps in order, once each. With no steps, the fault is never detected.
+ * Step names must be unique.
  */
 export function inSteps(steps: readonly Step[]): StepsModel {
   const layout = layOut([{ name: "service", size: 1, fields: { served: "value" } }]);
@@ -69,7 +69,7 @@ export function inSteps(steps: readonly Step[]): StepsModel {
   return { steps, ...model };
 }
 
-/** Starts the first step from `from` on that is not passed over. */
+/** Starts the first step at or after `from` that is not skipped. */
 function takeNext(steps: readonly Step[], from: number, declare: Declare): void {
   for (let step = from; step < steps.length; step++) {
     const { law, chance = 1 } = steps[step];
@@ -78,8 +78,8 @@ function takeNext(steps: readonly Step[], from: number, declare: Declare): void 
 }
 
 /**
- * From a fault to the first look after `timeout` without a heartbeat, of which one comes every `heartbeat` seconds and a look every `look`:
- * the last heartbeat is as old as chance has it, and the next look as far away.
+ * Returns the steps from a fault to the first check after `timeout` seconds without a heartbeat. Heartbeats come every
+ * `heartbeat` seconds and checks every `checkInterval` seconds, both at a random phase.
  */
 export function silence(timeout: number, heartbeat: number, look: number): Step[] {
   const settled = Math.max(0, timeout - heartbeat);

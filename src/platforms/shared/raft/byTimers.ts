@@ -7,16 +7,19 @@ import { ticksOf } from "./tickLaws.js";
 interface Timers {
   readonly members: number;
   readonly preVote: boolean;
-  /** From the fault until a follower campaigns, and from a campaign to the next one; both have a longest time. */
+  /** Time from the fault until a follower campaigns, and from one campaign to the next. Both must be bounded. */
   readonly first: Law;
   readonly again: Law;
   readonly roundTrip: number;
 }
 
-/** This many ticks make the mean wait of a follower, fine enough to tell candidates apart. */
+/** The model divides a follower's mean wait into this many ticks, which is fine enough to tell candidates apart. */
 const TICKS = 100;
 
-/** The rules of a Raft whose followers go by timers and not by ticks, and vote for whoever asks first. */
+/**
+ * Returns the parameters of a Raft implementation whose followers use timers instead of ticks, and vote for the first
+ * candidate that asks.
+ */
 export function byTimers({ members, preVote, first, again, roundTrip }: Timers): RaftRules {
   if (!(roundTrip < again.mean / 2))
     throw new RangeError(`roundTrip (${roundTrip} s) must be less than ${again.mean / 2} s, or votes come too late`);

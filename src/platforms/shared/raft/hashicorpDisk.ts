@@ -1,6 +1,6 @@
 import { anyDisk, type DiskReactions } from "../incident/disk.js";
 
-/** What a leader of hashicorp/raft does with a fault of its disk, whoever runs it. */
+/** How a hashicorp/raft leader reacts to disk faults, on any platform that embeds it. */
 export const HASHICORP_DISK: DiskReactions<"kill"> = {
   ...anyDisk({
     as: "kill",

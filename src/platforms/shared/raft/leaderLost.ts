@@ -7,23 +7,27 @@ import type { Step } from "../incident/steps.js";
 import type { RaftRules } from "./raftElection.js";
 import type { RaftWorld } from "./raftWorld.js";
 
-/** Those of `count` that do not lead: the first one does. */
+/** Returns the followers among `count` members, of which the first is the leader. */
 export function followersNamed(word: string, count: number): Members {
   return { names: Array.from({ length: count - 1 }, (_, i) => `${word}-${i + 2}`), faults: ["kill"] };
 }
 
-/** Does the leader live on, out of reach of the others? */
+/** Returns whether the fault leaves the leader running but unreachable. */
 export const isCutOff = (fault: FaultKind): boolean => fault === "partition" || fault === "linkDown";
 
-/** A leader that was cut off until it stepped down leads no more when it is back: there is an election, which is counted as a failover. */
+/**
+ * Return policy of a Raft leader. One that was cut off until it stepped down does not lead when it returns: an election
+ * follows, which counts as a failover.
+ */
 export const unlessSteppedDown =
   (_settings: object, fault: FaultKind): Returns<World> =>
   (noticed, world) =>
     inTime(noticed || (isCutOff(fault) && (world as RaftWorld).oldLeads[0] === 0), world);
 
 /**
- * A leader that is stopped in good order has another campaign at once, whatever leases there are: a message to it, the
- * votes, and its first commit. Source: etcd server (Stop transfers leadership), raft (MsgTimeoutNow).
+ * Returns the steps of a Raft leadership transfer on graceful shutdown. The target campaigns at once, regardless of
+ * leases, which takes a message, the votes and its first commit. Sources: etcd server (Stop transfers leadership), raft
+ * (MsgTimeoutNow).
  */
 export function leadershipTransferred(roundTrip: number): readonly Step[] {
   return [
@@ -32,7 +36,10 @@ export function leadershipTransferred(roundTrip: number): readonly Step[] {
   ];
 }
 
-/** Who is left to elect. @throws RangeError when fewer than three members leave nobody. */
+/**
+ * Returns the number of followers left after the leader is lost, and the majority they need.
+ * @throws RangeError if there are fewer than three members.
+ */
 export function electorate(members: number): Pick<RaftRules, "followers" | "majority"> {
   if (!Number.isInteger(members) || members < 3) throw new RangeError(`a new leader needs 3 members, not ${members}`);
   return { followers: members - 1, majority: majority(members) };

@@ -7,54 +7,58 @@ import { NOBODY, RaftRole, type RaftWorld } from "./raftWorld.js";
 export const RaftActivity = { TICK: 0, ASK: 1, ANSWER: 2, COMMIT: 3, OLD_TICK: 4, UNANSWERED: 5 } as const;
 export const RaftChoice = { TIMEOUT: 0, OLD_TICKS: 1 } as const;
 
-/** What the handlers need to know of the settings. */
+/** The parameters of a Raft leader election (Ongaro and Ousterhout, 2014), derived from a platform's settings. */
 export interface RaftRules {
   readonly followers: number;
   readonly majority: number;
   readonly preVote: boolean;
   /**
-   * Who asks for pre-votes waits for them as long as it has waited for the leader, and draws no new timeout (etcd's becomePreCandidate).
+   * True if a pre-candidate keeps its current election timeout instead of drawing a new one (etcd's
+   * becomePreCandidate).
    */
   readonly keepsTimeout?: true;
   /**
-   * For whom a voter ignores a request: while it has heard a leader within `leaseTicks` (etcd), while it knows one, that
-   * is until its own timeout (hashicorp/raft), or never.
+   * When a voter ignores vote requests (leader stickiness): "recent" if it heard from a leader within `leaseTicks`
+   * (etcd), "known" until its own timeout fires (hashicorp/raft), or "none".
    */
   readonly lease: "recent" | "known" | "none";
   readonly leaseTicks: number;
   readonly tick: Deterministic;
-  /** One way of a message. */
+  /** One-way message delay. */
   readonly message: Law;
   readonly roundTrip: Law;
-  /** Ticks from the fault until a follower campaigns, and from a campaign, or a later term, to the next one. */
+  /** Ticks from the fault until a follower campaigns, and from a campaign or a higher term until the next campaign. */
   readonly first: TickLaw;
   readonly again: TickLaw;
-  /** Ticks until a leader that is cut off steps down. */
+  /** Ticks until a partitioned leader steps down. */
   readonly stepsDown: TickLaw;
-  /** Where a new leader serves only when it has heard of all members: the lost one, which answers nothing. */
+  /**
+   * Set if a new leader serves only after it has heard from every member or timed out on it, including the unresponsive
+   * lost one.
+   */
   readonly awaits?: Awaited;
 }
 
-/** A member of which a new leader learns nothing but that it does not answer. */
+/** The timeouts of requests to an unresponsive member that a new leader must wait for. */
 export interface Awaited {
-  /** From the fault until the request is given up that went out next. */
+  /** Time from the fault until the first request sent after it times out. */
   readonly underWay: Law;
-  /** The same of one that a new leader sends, when that has been given up. */
+  /** Timeout of the request that a new leader sends if the earlier one has already timed out. */
   readonly timeout: Law;
 }
 
-/** A number of ticks: `least` and as many more as the weights say. */
+/** A discrete distribution of ticks: `min + i` with probability `weights[i]`. */
 export interface TickLaw {
   readonly least: number;
   readonly weights: readonly number[];
 }
 
-/** One of `count` numbers from `least` on, each equally likely. */
+/** Returns a uniform distribution over `count` consecutive tick counts, starting at `min`. */
 export function evenTicks(least: number, count: number): TickLaw {
   return { least, weights: new Array<number>(count).fill(1 / count) };
 }
 
-/** A follower's tick: it campaigns when it has heard nothing for as many ticks as its timeout. */
+/** Handles a follower's tick. It campaigns once its election timeout has elapsed without leader contact. */
 export function ticked(rules: RaftRules, world: RaftWorld, declare: Declare, node: number): void {
   declare.start(RaftActivity.TICK, node, rules.tick);
   if (++world.elapsed[node] < world.timeout[node]) return;
@@ -64,9 +68,9 @@ export function ticked(rules: RaftRules, world: RaftWorld, declare: Declare, nod
 }
 
 /**
- * A request arrives. A voter that still has a leader, and a lease that has not run out, ignores it; a later term makes it a follower of
- * nobody with a fresh timeout; it votes once a term. A pre-vote binds it to nothing. Refusals change no time and are not sent.
- * Everybody's log is taken to be equally new.
+ * Handles a RequestVote. A voter that still has a leader with an unexpired lease ignores it. A higher term makes the
+ * voter a leaderless follower with a new timeout. It votes once per term, and a pre-vote commits it to nothing.
+ * Rejections affect no timing and are not sent. All logs are assumed to be equally up to date.
  */
 export function asked(rules: RaftRules, world: RaftWorld, declare: Declare, link: number): void {
   const voter = link % rules.followers;
@@ -87,7 +91,7 @@ export function asked(rules: RaftRules, world: RaftWorld, declare: Declare, link
   declare.start(RaftActivity.ANSWER, link, rules.message);
 }
 
-/** A vote arrives at its candidate; it counts if he still asks for what was granted. */
+/** Handles a granted vote, which counts only if the candidate is still in the term and role in which it asked. */
 export function answered(rules: RaftRules, world: RaftWorld, declare: Declare, link: number): void {
   const node = (link - (link % rules.followers)) / rules.followers;
   if (world.away[node] === 1) return;
@@ -99,23 +103,23 @@ export function answered(rules: RaftRules, world: RaftWorld, declare: Declare, l
   else elected(rules, world, declare, node);
 }
 
-/** A follower goes: what it has written, its term and its vote, it will still have when it is back. */
+/** Handles a follower going down. Its term and vote are persistent and survive until it returns. */
 export function went(rules: RaftRules, world: RaftWorld, declare: Declare, node: number): void {
   world.away[node] = 1;
   declare.cancel(RaftActivity.TICK, node);
   declare.mark(Mark.MEMBER_GONE, node);
-  // Nobody can ever be elected: the timers would go on for nothing.
+  // Stop the timers if no leader can ever be elected.
   if (!isPossible(rules, world)) silence(rules, declare);
 }
 
-/** Are there followers enough to elect one, or will there be? */
+/** Returns whether a majority of followers is running or will return. */
 function isPossible({ followers, majority }: RaftRules, { away, expected }: RaftWorld): boolean {
   let there = 0;
   for (let node = 0; node < followers; node++) there += 1 - away[node];
   return there + expected[0] >= majority;
 }
 
-/** A follower is back: it knows no leader, and its timer begins anew. */
+/** Handles a follower's return. It knows no leader, and its election timer restarts. */
 export function cameBack(rules: RaftRules, world: RaftWorld, declare: Declare, node: number, phase: Law): void {
   world.away[node] = 0;
   world.expected[0]--;
@@ -139,13 +143,16 @@ function isLeased({ lease, leaseTicks }: RaftRules, elapsed: number): boolean {
   return lease === "known" || (lease === "recent" && elapsed < leaseTicks);
 }
 
-/** Ticks until this follower campaigns, drawn when its term or its role changes, never on a heartbeat. */
+/**
+ * Draws a follower's randomized election timeout in ticks. This happens when its term or role changes, never on a
+ * heartbeat.
+ */
 export function drawTimeout(law: TickLaw, world: RaftWorld, declare: Declare, node: number): void {
   world.elapsed[node] = 0;
   world.timeout[node] = law.least + declare.choose(RaftChoice.TIMEOUT, node, law.weights);
 }
 
-/** Asks whether it would win, without a new term: those who would refuse are not disturbed. */
+/** Starts a pre-vote, which does not increment the term and so does not disrupt voters that would reject it. */
 function preCampaign(rules: RaftRules, world: RaftWorld, declare: Declare, node: number): void {
   world.role[node] = RaftRole.PRE_CANDIDATE;
   world.follows[node] = 0;
@@ -173,7 +180,7 @@ function ask(rules: RaftRules, world: RaftWorld, declare: Declare, node: number,
   }
 }
 
-/** A later term, no leader and no vote in it yet. */
+/** Moves a node to a higher term, in which it has no leader and has not voted. */
 function follow(rules: RaftRules, world: RaftWorld, declare: Declare, node: number, term: number): void {
   world.role[node] = RaftRole.FOLLOWER;
   world.term[node] = term;
@@ -182,7 +189,10 @@ function follow(rules: RaftRules, world: RaftWorld, declare: Declare, node: numb
   drawTimeout(rules.again, world, declare, node);
 }
 
-/** Its first append silences the others; it serves once that entry of its own term is committed. */
+/**
+ * Makes a candidate leader. Its first AppendEntries ends the election, and it serves once that entry of its own term is
+ * committed.
+ */
 function elected(rules: RaftRules, world: RaftWorld, declare: Declare, node: number): void {
   world.newLeader[0] = 1;
   declare.mark(Mark.DETECTED, node);
@@ -191,7 +201,7 @@ function elected(rules: RaftRules, world: RaftWorld, declare: Declare, node: num
   else if (world.unanswered[0] === 0) declare.start(RaftActivity.UNANSWERED, 0, rules.awaits.timeout);
 }
 
-/** Nobody answers: a new leader takes that for an answer, and serves. */
+/** Handles the timeout of the request to the lost member, after which a new leader can serve. */
 export function unanswered(rules: RaftRules, world: RaftWorld, declare: Declare): void {
   world.unanswered[0] = 0;
   if (world.newLeader[0] === 1) declare.start(RaftActivity.COMMIT, 0, rules.roundTrip);

@@ -18,8 +18,10 @@ import {
 import { NOBODY, RaftGroup, type RaftWorld, raftLayout } from "./raftWorld.js";
 
 /**
- * The model of an election after the leader was lost; `cutOff`: it lives on elsewhere, and believes that it leads for a while.
- * `absences`: followers that are away meanwhile.
+ * Builds the model of a Raft election after the loss of the leader.
+ * @param cutOff whether the old leader keeps running behind a partition, where it still considers itself leader for a
+ * while.
+ * @param absences followers that are down during the incident.
  */
 export function raftIncident(rules: RaftRules, cutOff: boolean, absences: readonly Absence[] = []): Model<RaftWorld> {
   const layout = raftLayout(rules.followers, absences.length);
@@ -29,7 +31,8 @@ export function raftIncident(rules: RaftRules, cutOff: boolean, absences: readon
     comes: ({ member }: Absence, declare: Declare) => cameBack(rules, world, declare, member, phase),
   });
   const phase = uniform({ from: 0, to: rules.tick.value });
-  // Where no lease counts them, the ticks before anybody can time out are one wait: a timer is up to a thousand of them.
+  // Unless a lease counts them, merge the ticks before the earliest possible timeout into one wait. There can be up to
+  // a thousand.
   const idle = rules.lease === "recent" || absences.length > 0 ? 0 : Math.max(0, rules.first.least - 1);
   const firstTick = uniform({ from: idle * rules.tick.value, to: (idle + 1) * rules.tick.value });
   return createIncidentModel({
@@ -99,7 +102,7 @@ function react(rules: RaftRules, activity: number, subject: number, world: RaftW
   }
 }
 
-/** A leader that is cut off steps down when it has not heard a majority for so many ticks. */
+/** Handles a tick of the partitioned leader, which steps down after `stepDownTimeout` ticks without a majority. */
 function oldLeaderTicked(rules: RaftRules, world: RaftWorld, declare: Declare): void {
   if (--world.oldTicks[0] <= 0) world.oldLeads[0] = 0;
   else declare.start(RaftActivity.OLD_TICK, 0, rules.tick);

@@ -2,45 +2,48 @@ import { type Layout, layOut, type World } from "../../../kernel/world.js";
 
 export const RaftRole = { FOLLOWER: 0, PRE_CANDIDATE: 1, CANDIDATE: 2 } as const;
 
-/** Of a voter that has not voted in its term. */
+/** The vote of a follower that has not voted in its current term. */
 export const NOBODY = -1;
 
-/** Where a request for votes goes: link = candidate × followers + voter, of whatever the fault left behind. */
+/**
+ * The state groups of the Raft model. A link carries vote requests between two surviving followers: link = candidate ×
+ * followers + voter.
+ */
 export const RaftGroup = { WHOLE: 0, FOLLOWER: 1, LINK: 2, ABSENCE: 3 } as const;
 
 /**
- * A Raft cluster after its leader was lost: every follower's election timer in ticks, its term and vote, and the
- * requests under way.
+ * State of a Raft cluster that has lost its leader: each follower's election timer in ticks, its term and vote, and the
+ * requests in flight.
  */
 export interface RaftWorld extends World {
   /** 0 = no new leader yet, 1 = elected, 2 = it has committed and serves. */
   readonly newLeader: Int32Array;
   /** 1 while a request to the lost member may still be answered. */
   readonly unanswered: Int32Array;
-  /** 1 while the cut-off old leader believes that it leads; its ticks until it steps down. */
+  /** 1 while the partitioned old leader still considers itself leader, and its ticks until it steps down. */
   readonly oldLeads: Int32Array;
   readonly oldTicks: Int32Array;
-  /** Ticks since the follower last heard its leader, voted or campaigned. */
+  /** Ticks since the follower last heard from its leader, voted or campaigned. */
   readonly elapsed: Int32Array;
-  /** Ticks after which it campaigns: E to 2E − 1. */
+  /** The follower's randomized election timeout in ticks: E to 2E − 1 for a configured timeout of E. */
   readonly timeout: Int32Array;
   readonly term: Int32Array;
-  /** The follower it voted for in its term, or NOBODY. */
+  /** Whom the follower voted for in its term, or `RAFT_NOT_VOTED`. */
   readonly vote: Int32Array;
   readonly role: Int32Array;
-  /** 1 while it believes that the lost leader leads. */
+  /** 1 while the follower still considers the lost leader its leader. */
   readonly follows: Int32Array;
-  /** 1 while it is away, and how many who are away will still be back. */
+  /** `away` is 1 while the follower is down. `expected` counts the absent followers that will return. */
   readonly away: Int32Array;
   readonly expected: Int32Array;
-  /** Votes (or pre-votes) it holds, its own included. */
+  /** Votes or pre-votes that the candidate holds, including its own. */
   readonly granted: Int32Array;
-  /** Term of the request on a link, and whether it asks for a pre-vote. */
+  /** Term of the request on a link, and whether it is a pre-vote request. */
   readonly askedTerm: Int32Array;
   readonly askedPreVote: Int32Array;
 }
 
-/** The cells of a cluster that has lost one of its members, while others are away so many times. */
+/** Returns the state layout of a Raft cluster that has lost its leader, with room for the given number of absences. */
 export function raftLayout(followers: number, absences: number): Layout {
   const value = "value" as const;
   return layOut([

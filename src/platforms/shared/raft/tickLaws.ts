@@ -1,8 +1,8 @@
 import type { TickLaw } from "./raftElection.js";
 
 /**
- * A time with a density, from the fault on, in ticks of which the first comes anywhere in a tick: the n-th falls between
- * n − 1 and n ticks, and has the density at the middle of those. Seconds.
+ * Converts the density of a time since the fault, in seconds, to a distribution of ticks. The first tick has a random
+ * phase, so the n-th falls between n − 1 and n tick lengths and is weighted by the density at the midpoint.
  */
 export function ticksOf(density: (time: number) => number, from: number, to: number, tick: number): TickLaw {
   const least = Math.round(from / tick) + 1;

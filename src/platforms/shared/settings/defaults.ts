@@ -10,12 +10,15 @@ import { type SettingsInForce, settingsInForce, valueAt, withValue } from "./set
 
 type Tree = Readonly<Record<string, unknown>>;
 
-/** Every setting of a platform, those of its clients among them. */
+/** All settings of a platform, including its client settings. */
 export type SettingsOf<Name extends Platform> = z.output<(typeof PLATFORMS)[Name]["settings"]> & HasClients;
 
 const read = new WeakMap<Catalogue, Map<Platform, object>>();
 
-/** The settings of a platform when nobody says: its presets. @throws Error naming those that are missing or mean nothing. */
+/**
+ * Returns the default settings of a platform, from its presets.
+ * @throws Error listing the presets that are missing or invalid.
+ */
 export function defaultsOf<Name extends Platform>(name: Name, catalogue: Catalogue): SettingsOf<Name> {
   const known = getOrCompute(read, catalogue, () => new Map<Platform, object>());
   return getOrCompute(known, name, () => presetSettings(name, catalogue)) as SettingsOf<Name>;
@@ -23,7 +26,7 @@ export function defaultsOf<Name extends Platform>(name: Name, catalogue: Catalog
 
 function presetSettings(name: Platform, catalogue: Catalogue): object {
   const presets = presetsOf(name, catalogue);
-  /** The settings in the order of the presets, as answers print them. */
+  /** Builds the settings in the order of the presets, which is the order in which results print them. */
   const settingsWith = (value: (path: string, preset: Preset) => unknown) =>
     presets.reduce((all, [path, preset]) => withValue(all, path.split("."), value(path, preset)), {});
   const known = platformNamed(name).settings.extend({ clients: clientsSettings.optional() });
@@ -33,10 +36,13 @@ function presetSettings(name: Platform, catalogue: Catalogue): object {
   throw new Error(`models/platforms/${name}.yaml: ${wrong.join("; ")}`);
 }
 
-/** Beside the settings: which release they are the defaults of, and what the platform was checked against. */
+/**
+ * The one preset that is not a setting. It names the release that the defaults come from and that the platform was
+ * validated against.
+ */
 const RELEASE = "release";
 
-/** The presets of a platform by the paths of its settings, in the order of their file. */
+/** Returns a platform's presets with the paths of their settings, in file order. */
 function presetsOf(name: Platform, { presets }: Catalogue): [path: string, preset: Preset][] {
   const above = `platforms.${name}.`;
   return [...presets.values()].flatMap((preset) =>
@@ -44,11 +50,11 @@ function presetsOf(name: Platform, { presets }: Catalogue): [path: string, prese
   );
 }
 
-/** What a platform works with when these settings are given and its defaults stand for all others. */
+/** Returns a platform's effective settings: the given ones merged with the defaults, after its rules are applied. */
 export const settingsOf = (name: Platform, given: object, catalogue: Catalogue): SettingsInForce<object> =>
   settingsInForce(platformNamed(name).rules, withDefaults<object>(defaultsOf(name, catalogue), given));
 
-/** The settings in force: those given, blocks within blocks, and the defaults of what is left out. */
+/** Deep-merges the given settings over the defaults. */
 export function withDefaults<S extends object>(defaults: S, given: object): S {
   const filled: Record<string, unknown> = { ...(defaults as Tree) };
   for (const [name, value] of Object.entries(given)) {
@@ -58,14 +64,14 @@ export function withDefaults<S extends object>(defaults: S, given: object): S {
   return filled as S;
 }
 
-/** Every setting that has a value, by its dotted path: `ring.token`. */
+/** Returns the dotted path of every setting that has a value, such as `ring.token`. */
 export function settingPaths(of: object, above = ""): string[] {
   return Object.entries(of).flatMap(([name, value]) =>
     isObject(value) ? settingPaths(value, `${above}${name}.`) : [`${above}${name}`],
   );
 }
 
-/** The settings that nobody gave, with their sources. */
+/** Returns the settings that were left at their defaults, with their sources. */
 export function settingAssumptions(name: Platform, given: object, catalogue: Catalogue): Assumption[] {
   const said = new Set(settingPaths(given));
   return presetsOf(name, catalogue).flatMap(([path, { value, grade, source, id }]): Assumption[] =>

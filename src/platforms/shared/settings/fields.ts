@@ -3,13 +3,16 @@ import { count, quantity } from "../../../input/document/fields.js";
 import { parseDuration } from "../../../input/units/duration.js";
 import type { Parsed } from "../../../input/units/quantity.js";
 
-/** How the software's own files count, and from and up to which number such a setting is likely to be one of theirs. */
+/** The units of platforms' own config files, and the range in which a bare number is plausible in each unit. */
 const COUNTS = {
   ms: { word: "milliseconds", least: 50, most: 1e7 },
   s: { word: "seconds", least: 0, most: 1000 },
 } as const;
 
-/** Times that the software's own files hold as bare numbers of one unit: copied from there, they lack it here. */
+/**
+ * Creates schemas for durations that a platform's config file holds as bare numbers in `unit`. A number copied from
+ * there without its unit gets an error that suggests one.
+ */
 function countedIn(unit: keyof typeof COUNTS) {
   const { word, least, most } = COUNTS[unit];
   const parse = (text: string): Parsed<number> => {
@@ -25,8 +28,10 @@ function countedIn(unit: keyof typeof COUNTS) {
   return { duration, span: duration.refine((seconds) => seconds > 0, "must be longer than nothing") };
 }
 
+/** Schemas for a duration setting that the platform's own config file counts in milliseconds. */
 export const inMs = countedIn("ms");
+/** Schemas for a duration setting that the platform's own config file counts in seconds. */
 export const inS = countedIn("s");
 
-/** Members of an ensemble that votes; nobody runs more. */
+/** Schema for the number of voting members of an ensemble. No real deployment exceeds the maximum. */
 export const votingMembers = count.max(25);

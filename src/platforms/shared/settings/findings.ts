@@ -8,22 +8,25 @@ import { settingPaths, settingsOf } from "./defaults.js";
 import type { SettingUnit } from "./settingRule.js";
 import type { SettingChange, SettingRefusal } from "./settingsInForce.js";
 
-/** A setting as it is written: `250ms`, `40.95s`, `5`. */
+/** Formats a setting's value as a user would write it: `250ms`, `40.95s`, `5`. */
 const settingText = (value: number, unit: SettingUnit): string =>
   unit === "s" ? writtenDuration(value) : String(value);
 
-/** One change in words: "ttl 1s is used as 20s: ttl cannot be less than 20 s (Patroni 3.2 …)". */
+/** Formats an adjusted setting, such as "ttl 1s is used as 20s: ttl cannot be less than 20 s (Patroni 3.2 …)". */
 export function settingChangeText({ name, given, used, unit, why, source }: SettingChange): string {
   return `${name} ${settingText(given, unit)} is used as ${settingText(used, unit)}: ${why} (${source})`;
 }
 
-/** A platform, and those of its settings that somebody gave. */
+/** A platform and the settings that the user specified for it. */
 interface Asked {
   readonly name: Platform;
   readonly settings?: object | undefined;
 }
 
-/** What is well formed and still cannot be played: settings that the software refuses, or that contradict one another. */
+/**
+ * Returns findings for settings that are well formed but cannot be simulated, because the platform rejects them or they
+ * contradict each other.
+ */
 export function settingFindings(
   { name: platform, settings: given = {} }: Asked,
   fault: FaultKind,
@@ -42,7 +45,10 @@ export function settingFindings(
   }
 }
 
-/** A default that does not go with what was given is told at the block, which has no such line. */
+/**
+ * Converts a rejected setting to a finding. A default that conflicts with the user's settings has no line of its own,
+ * so it is reported at the enclosing block.
+ */
 function refusalFinding(refusal: SettingRefusal, wasGiven: boolean, path: PathPart[]): Finding {
   const { name, given, accepted, unit, why, source } = refusal;
   const [refused, instead] = [settingText(given, unit), settingText(accepted, unit)];

@@ -2,7 +2,10 @@ import { deterministic } from "../../../kernel/distributions/deterministic.js";
 import type { Law } from "../../../kernel/distributions/law.js";
 import { uniform } from "../../../kernel/distributions/uniform.js";
 
-/** Any time between two settings, `bootFrom` and `bootTo` for "boot". @throws RangeError when they are the wrong way round. */
+/**
+ * Returns a uniform distribution between two settings, such as `bootFrom` and `bootTo` for the name "boot".
+ * @throws RangeError if the first exceeds the second.
+ */
 export function rangeOf<Name extends string>(
   name: Name,
   settings: Record<`${NoInfer<Name>}${"From" | "To"}`, number>,

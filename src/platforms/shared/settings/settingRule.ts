@@ -1,28 +1,31 @@
-/** What a number among the settings is: seconds, or a plain number (a count, a share, a threshold). */
+/** The unit of a numeric setting: seconds, or none (a count, fraction or threshold). */
 export type SettingUnit = "s" | "";
 
 /**
- * What a software makes of one of its settings before it works with it. Rules are data: a setting, the value that fits
- * in its place, and what happens otherwise.
+ * How a platform adjusts or rejects one of its settings before using it. Rules are data: a setting, a function that
+ * returns a valid value, and what happens to an invalid one.
  */
 export interface SettingRule<Settings> {
-  /** Dotted path of the setting: "ttl", "ring.token". A setting that is unset, or is no number, has no rule. */
+  /**
+   * Dotted path of the setting, such as "ttl" or "ring.token". The rule is skipped if the setting is unset or not a
+   * number.
+   */
   readonly setting: string;
   readonly unit: SettingUnit;
-  /** What becomes of a value that does not fit: the software uses the one that does, or it does not start. */
+  /** What happens to an invalid value: the platform uses the adjusted one, or refuses to start. */
   readonly otherwise: "used" | "refused";
-  /** The value that fits in the place of `value`, seconds or a plain number; `value` itself where that fits. */
+  /** Returns the valid value to use instead of `value`, or `value` itself if it is valid. */
   fit(value: number, settings: Settings): number;
-  /** What the software says of it, as the end of "ttl 1s is used as 20s: …". */
+  /** The reason, which completes a message such as "ttl 1s is used as 20s: …". */
   readonly why: string;
-  /** Where it says so: software with version, and the file or page. */
+  /** Where the rule comes from: the platform with its version, and the file or page. */
   readonly source: string;
 }
 
-/** The value that fits; of the settings as earlier rules left them. */
+/** Returns a valid value for a setting. `settings` already reflects the earlier rules. */
 export type Fit<Settings> = (value: number, settings: Settings) => number;
 
-/** Writes the rules of one software, all from one source. */
+/** Returns builders for setting rules that all cite the same source. */
 export function rulesFrom<Settings>(source: string) {
   const rule =
     (otherwise: "used" | "refused", unit: SettingUnit) =>
@@ -35,16 +38,16 @@ export function rulesFrom<Settings>(source: string) {
       source,
     });
   return {
-    /** The software works with another time than the one given. */
+    /** Builds a rule by which the platform uses a different duration than the one given. */
     usesTime: rule("used", "s"),
     usesNumber: rule("used", ""),
-    /** The software does not take such a time. */
+    /** Builds a rule by which the platform rejects an invalid duration. */
     refusesTime: rule("refused", "s"),
     refusesNumber: rule("refused", ""),
   };
 }
 
-/** The same rules for a block within another one. */
+/** Adapts the rules of a settings block for use when it is nested in another block. */
 export function within<Outer, Inner>(
   block: string,
   inner: (settings: Outer) => Inner,
@@ -60,15 +63,18 @@ export function within<Outer, Inner>(
 export const atLeast = (least: number) => (value: number) => Math.max(least, value);
 export const atMost = (most: number) => (value: number) => Math.min(most, value);
 export const between = (least: number, most: number) => (value: number) => Math.min(most, Math.max(least, value));
-/** A constant of the software that no setting changes. */
+/** Returns an adjustment that replaces any value with a constant that is hard-coded in the platform. */
 export const only = (constant: number) => () => constant;
 
-/** Whole milliseconds, whole seconds…, `perSecond` of them to a second: cut, rounded or taken up. */
+/**
+ * Adjustments that round a duration down, to the nearest or up to a multiple of 1/`perSecond` seconds (1000 for
+ * milliseconds).
+ */
 export const cut = (perSecond: number) => whole(perSecond, Math.floor);
 export const rounded = (perSecond: number) => whole(perSecond, (parts) => Math.floor(parts + 0.5));
 export const takenUp = (perSecond: number) => whole(perSecond, Math.ceil);
 
-/** Nobody means less than a millionth of a part; binary fractions are that far off. */
+/** Differences below a millionth of a unit are treated as floating-point error. */
 const GRAIN = 1e6;
 
 function whole(perSecond: number, how: (parts: number) => number) {

@@ -1,10 +1,10 @@
 import type { SettingRule, SettingUnit } from "./settingRule.js";
 
-/** A setting that the software does not use as it was given. */
+/** A setting that the platform adjusts before using it. */
 export interface SettingChange {
-  /** Dotted path: "ttl", "ring.token". */
+  /** Dotted path of the setting, such as "ttl" or "ring.token". */
   readonly name: string;
-  /** What was given, or the default; seconds or a plain number. */
+  /** The specified or default value, in seconds or as a plain number. */
   readonly given: number;
   readonly used: number;
   readonly unit: SettingUnit;
@@ -12,14 +12,14 @@ export interface SettingChange {
   readonly source: string;
 }
 
-/** A setting with which the software does not start. */
+/** A setting with which the platform refuses to start. */
 export interface SettingRefusal extends Omit<SettingChange, "used"> {
-  /** A value that it would take, the nearest one by its rules. */
+  /** The nearest value that the platform's rules accept. */
   readonly accepted: number;
 }
 
 export interface SettingsInForce<Settings> {
-  /** The settings as the software works with them; where it refuses some, with what it would accept in their place. */
+  /** The settings that the platform uses. Rejected values are replaced with acceptable ones. */
   readonly settings: Settings;
   readonly changes: readonly SettingChange[];
   readonly refusals: readonly SettingRefusal[];
@@ -27,7 +27,7 @@ export interface SettingsInForce<Settings> {
 
 type Tree = Readonly<Record<string, unknown>>;
 
-/** What a software makes of the settings it is given: its rules in their order, each on what the ones before left. */
+/** Applies a platform's rules to its settings in order, each to the result of the previous ones. */
 export function settingsInForce<Settings extends object>(
   rules: readonly SettingRule<Settings>[],
   given: Settings,
@@ -52,19 +52,21 @@ export function settingsInForce<Settings extends object>(
   };
 }
 
-/** One change after another of the same setting: what was given first and is used last, for both reasons. */
+/**
+ * Merges two successive changes of one setting, keeping the first given value, the last used value and both reasons.
+ */
 function changed(before: SettingChange | undefined, change: SettingChange): SettingChange {
   if (before === undefined) return change;
   const source = before.source === change.source ? change.source : `${before.source}; ${change.source}`;
   return { ...change, given: before.given, why: `${before.why}; ${change.why}`, source };
 }
 
-/** What stands at a dotted path. */
+/** Returns the value at a dotted path. */
 export function valueAt(settings: object, path: string): unknown {
   return path.split(".").reduce<unknown>((tree, key) => (tree as Tree | undefined)?.[key], settings);
 }
 
-/** The same settings with another value at a path; blocks that are not there yet are made. */
+/** Returns a copy of the settings with a new value at `path`, creating missing blocks. */
 export function withValue<Settings extends object>(
   settings: Settings,
   path: readonly string[],

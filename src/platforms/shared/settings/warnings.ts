@@ -13,10 +13,10 @@ interface Configured {
   readonly given: readonly string[];
 }
 
-/** Code of the warning that a given setting does not change the result. */
+/** Code of the warning that a specified setting does not change the result. */
 export const WITHOUT_EFFECT = "setting-without-effect";
 
-/** Warns of each client setting that the user gave and that has no effect on any of `faults`. */
+/** Returns a warning for each client setting that the user specified and that has no effect on any of `faults`. */
 export function warnOfUnusedClientSettings(
   { name, settings, given }: Configured,
   faults: readonly FaultKind[],
@@ -33,7 +33,10 @@ export function warnOfUnusedClientSettings(
   });
 }
 
-/** The defaults of the client settings that the user changed and that apply to `fault`; undefined where there is no default. */
+/**
+ * Returns the defaults of the client settings that the user changed and that apply to `fault`. The value is undefined
+ * if there is no default.
+ */
 export function listClientDefaults(configured: Configured, defaults: HasClients, fault: FaultKind): ClientDefault[] {
   const { clients = {} } = configured.settings as HasClients;
   return (Object.keys(clients) as (keyof ClientsSettings)[])
@@ -50,7 +53,10 @@ export interface ClientDefault {
   readonly value: number | undefined;
 }
 
-/** Warns of each given client setting that cannot change a result over the years, where both kinds of fault occur. */
+/**
+ * Returns a warning for each specified client setting that cannot change a long-run result, in which both process kills
+ * and host losses occur.
+ */
 export function warnOfClientSettingsInRun(configured: Configured, rtoAt: string | undefined): Warning[] {
   if (rtoAt !== "server") return warnOfUnusedClientSettings(configured, ["kill", "hostLoss"]);
   return configured.given
@@ -61,11 +67,11 @@ export function warnOfClientSettingsInRun(configured: Configured, rtoAt: string 
     }));
 }
 
-/** Something that the model takes to be configured, although a new installation does not have it. */
+/** Configuration that the model assumes, although a fresh installation lacks it. */
 interface Prerequisite {
-  /** The setting that states it; once the user gives that, nothing is assumed. */
+  /** The setting that controls it. Once the user specifies that, nothing is assumed. */
   readonly setting?: string;
-  /** The faults whose result it decides; all by default. */
+  /** The faults whose outcome depends on it. Default: all. */
   readonly faults?: readonly FaultKind[];
   readonly text: string;
 }
@@ -149,7 +155,7 @@ const PREREQUISITES: Readonly<Partial<Record<Platform, readonly Prerequisite[]>>
   ],
 };
 
-/** Names the configuration that the result of a fault rests on, where that is not what the software does out of the box. */
+/** Returns a warning for each piece of non-default configuration that the result of a fault assumes. */
 export function warnOfAssumedConfiguration({ name, settings, given }: Configured, fault: FaultKind): Warning[] {
   const effective = (isOfDisk(fault) && platformNamed(name).disk?.(settings)[fault].as) || fault;
   return (PREREQUISITES[name] ?? [])
@@ -158,8 +164,8 @@ export function warnOfAssumedConfiguration({ name, settings, given }: Configured
 }
 
 /**
- * Explains why a client setting cannot change the outcome of a fault, or returns undefined if it can.
- * `way` is what the platform built from `settings` for that fault, and `isSilent` whether the failed node stops answering.
+ * Explains why a client setting cannot change the outcome of a fault, or returns undefined if it can. `recovery` is
+ * what the platform built from `settings` for that fault, and `isSilent` is whether the failed node stops responding.
  */
 function explainUnusedSetting(
   name: keyof ClientsSettings,

@@ -5,12 +5,12 @@ import { PLATFORMS, type Platform } from "../../registry.js";
 import { clientsSettings } from "../clients/clientsSettings.js";
 
 /**
- * How the settings of each platform are written, those of its clients among them; what is left out is as its presets have it, which
- * the texts quote by their names.
+ * Input schema of each platform's settings, including its client settings. Omitted settings default to the presets,
+ * which the descriptions reference by name.
  */
 export const SETTINGS = {} as Readonly<Record<Platform, z.ZodObject>>;
 
-// Each is made when it is first asked for: to make all would slow every start.
+// Builds a platform's schema on first use, because building all of them would slow down startup.
 const schemaOf = remembered((name: Platform) =>
   block({ ...anyOf(PLATFORMS[name].settings, `platforms.${name}`), clients: clientsSettings.optional() }),
 );
@@ -18,7 +18,7 @@ for (const { name } of Object.values(PLATFORMS)) {
   Object.defineProperty(SETTINGS, name, { enumerable: true, get: () => schemaOf(name) });
 }
 
-/** The fields of a block, of which any may be left out. */
+/** Returns the fields of a block, all made optional. */
 function anyOf({ shape }: z.ZodObject, above: string): Record<string, z.ZodType> {
   return Object.fromEntries(
     Object.entries(shape).map(([name, field]) => [name, anyField(field as z.ZodType, `${above}.${name}`)]),
