@@ -21,8 +21,9 @@ import { type AcceleratedSample, addedUp, lossCounts, secondsAt, unplannedSecond
 import { BY_STORAGE, betweenLosses, byCause, cutNote, LASTING, quantiles } from "./simulated.js";
 
 /**
- * Figures of a model from weighted rows, each by Student's t over replications: the guards of the sample say whether that
- * may be trusted. Single years are not seen, and a mission that starts with everything new only where lives have no memory.
+ * Computes a model's metrics from the weighted rows of rare-event simulation, each with Student's t over replications;
+ * the sample's diagnostics say whether that is trustworthy. Individual years are not observed, and mission metrics are
+ * available only if lifetimes are memoryless.
  */
 export function acceleratedFigures(model: Model, sample: AcceleratedSample, mission: number, level: number): Figures {
   const { horizon, charges, unseenOutage = UNSEEN_OUTAGE } = sample.observation;
@@ -34,9 +35,9 @@ export function acceleratedFigures(model: Model, sample: AcceleratedSample, miss
     const share = withinShare(late, incidents, level);
     return share && { share, observed: 1 - compensatedSum(late) / compensatedSum(incidents) };
   };
-  // Excursions come at random, as points of a Poisson process. Of each, d years of moments (on average) have one of its
-  // violations within the year ahead; so how many excursions violate the year ahead of a given moment is Poisson with the mean
-  // rate · d, and none does with e^(−rate · d).
+  // Excursions form a Poisson process. On average, each puts one of its violations within the year ahead of d years'
+  // worth of moments. So the number of excursions that violate the year after a given moment is Poisson with mean rate
+  // · d, and the probability of none is e^(−rate · d).
   const violations = (count: number, ahead: number, outages: number, classes: readonly number[]): Violations => ({
     perYear: times(perYear(column(count)), 1 / services),
     yearWithout: withoutAny(times(perYear(column(ahead)), 1 / services)),
@@ -117,7 +118,7 @@ function weightedOf(model: Model, sample: AcceleratedSample, mission: number, le
       return whole === 0 ? shareOf(atLevel(name)) : complement(shareOf(missing(name, whole)), whole);
     },
     often,
-    // What weighted rows have no column for.
+    // Weighted rows have no column for this.
     siteFailovers: () => null,
     first: (event) => (event === "outages" ? mttf : dataLost()),
     downInMission: () => mttf && times(unavailability, mission),
@@ -133,7 +134,10 @@ function weightedOf(model: Model, sample: AcceleratedSample, mission: number, le
   };
 }
 
-/** A rate per second by Student's t; when nothing was seen, what the time simulated on the trunk excludes. */
+/**
+ * Estimates a rate per second with Student's t. If nothing was observed, returns the zero-event bound for the time
+ * simulated on the trunk.
+ */
 function rate(totals: Float64Array, horizon: number, level: number, unseenSize: number): Interval {
   if (!(compensatedSum(totals) > 0)) {
     return { mean: null, low: 0, high: noneSeenRate(totals.length * horizon, level) * unseenSize, level };
@@ -142,12 +146,12 @@ function rate(totals: Float64Array, horizon: number, level: number, unseenSize: 
   return { mean: (mean ?? 0) / horizon, low: Math.max(0, low / horizon), high: high / horizon, level };
 }
 
-/** As a share of all downtime, what branches that none has come by yet may add to a cause. */
+/** What branches that have not been sampled yet may add to a cause, as a fraction of all downtime. */
 const UNMET = 1e-3;
 
 /**
- * Branches are pushed towards downtime, whatever its cause. Where a small cause rests on less than half of the replications, the
- * heaviest of them may be missing, and its upper end has room for them.
+ * Widens the upper bound of a minor cause that rests on fewer than half of the replications. Branches are biased toward
+ * downtime of any cause, so its heaviest contributions may be missing.
  */
 function withRoom(cause: Interval, totals: Float64Array, down: number): Interval {
   const { mean, high } = cause;
@@ -157,10 +161,13 @@ function withRoom(cause: Interval, totals: Float64Array, down: number): Interval
   return { ...cause, high: mean + Math.sqrt((high - mean) * (high - mean) + unmet * unmet) };
 }
 
-/** Effective number of durations below which their quantiles are not stated. */
+/** The effective number of durations below which their quantiles are not reported. */
 const LEAST_DURATIONS = 30;
 
-/** Mean time from all well to the first outage: time up to it, over excursions that come to it. */
+/**
+ * Estimates the mean time from a healthy state to the first outage: the time before outages, divided by the number of
+ * excursions that have one.
+ */
 function firstOutage(sample: AcceleratedSample, level: number): Estimate | null {
   const { horizon } = sample.observation;
   const before = sample.failedSeconds.map((seconds) => horizon - seconds);
@@ -168,7 +175,7 @@ function firstOutage(sample: AcceleratedSample, level: number): Estimate | null 
   return mean === null ? null : { mean, low, high, level };
 }
 
-/** 1 − e^(−time/mean): probability that what comes at random comes by then. */
+/** Returns 1 − e^(−time/mean), the probability that an exponentially distributed event occurs by `time`. */
 function comesWithin({ mean, low, high, level }: Estimate, time: number): Estimate {
   const by = (expected: number) => -expm1(-time / expected);
   return { mean: mean === null ? null : by(mean), low: by(high), high: by(low), level };

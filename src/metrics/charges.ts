@@ -5,10 +5,13 @@ import { positiveTotalInterval } from "../kernel/statistics/means/positiveTotal.
 import { type Charges, Column, UNSEEN_OUTAGE } from "../solvers/simulation/observers/observation.js";
 import type { Sample } from "./sample.js";
 
-/** Where no outage was seen that costs more than its seconds, one would last for so many of the longest mean repairs: of exponential ones, one in twenty does. */
+/**
+ * If no outage with a surcharge was observed, assume one this many times as long as the longest mean repair. One in
+ * twenty exponential repairs is that long.
+ */
 const LONG = 3;
 
-/** Money a year that long outages cost beyond the price of their seconds. */
+/** Estimates what long outages cost per year on top of the per-second price. */
 export function dearer(sample: Sample, services: number, level: number): Estimate {
   const { horizon, charges, unseenOutage = UNSEEN_OUTAGE } = sample.observation;
   if (!charges) return exactly(0);
@@ -17,7 +20,7 @@ export function dearer(sample: Sample, services: number, level: number): Estimat
   return times(positiveTotalInterval(money, horizon, bunched(money), level, unseen), YEAR / services);
 }
 
-/** Money a year that is paid for whole periods, by their downtime. */
+/** Estimates the service credits paid per year. */
 export function credits(sample: Sample, services: number, level: number): Estimate {
   const { horizon, charges, unseenOutage = UNSEEN_OUTAGE } = sample.observation;
   if (!charges?.credits) return exactly(0);
@@ -29,7 +32,10 @@ export function credits(sample: Sample, services: number, level: number): Estima
   return times(positiveTotalInterval(money, whole, bunched(money), level, unseen), YEAR / services);
 }
 
-/** The most that one outage has paid back, wherever it begins: for the periods that it fills, and for a part of one at each end. */
+/**
+ * Returns the most credits that one outage can cause, whenever it starts: for the periods it fills, and for a partial
+ * period at each end.
+ */
 export function creditsForOne({ period, priceOf }: NonNullable<Charges["credits"]>, seconds: number): number {
   const whole = Math.floor(seconds / period);
   const atBothEnds = whole * priceOf(period) + 2 * priceOf(seconds - whole * period);

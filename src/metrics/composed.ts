@@ -6,9 +6,9 @@ import { estimate, number } from "../kernel/statistics/schemas.js";
 import { found, isKnown } from "./figure.js";
 import type { Reader } from "./reader.js";
 
-/** Figures of several values. */
+/** Metrics that consist of several values. */
 
-/** Split-brain where nothing in the model could divide the nodes. */
+/** The split-brain metric of a model in which nothing can partition the nodes. */
 const NO_SPLIT_BRAIN = { incidentsPerYear: UNKNOWN, secondsPerYear: UNKNOWN };
 
 export const perService = found({
@@ -70,8 +70,8 @@ export const mission = found({
 });
 
 /**
- * The length that outages of a service exceed once in so many years: of f a year all but one in f · years are shorter. Its ends are
- * those of the quantile, where there are as many outages as there may be, and as few.
+ * Estimates the return level: the outage duration that a service exceeds once in `years` years. With f outages a year,
+ * it is the quantile 1 − 1/(f · years). The bounds are those of the quantile at the lowest and highest plausible f.
  */
 export function exceededOnceIn(years: number, by: Reader): Estimate | null {
   const { mean, low, high, level } = by.often("serviceOutages");

@@ -23,26 +23,35 @@ import { offNote, replacedLaws, replacedNote } from "./replaced.js";
 import { exactYear } from "./yearlyDowntime.js";
 
 export interface ExactOptions extends EnumerateOptions {
-  /** False: nobody asks what moves the downtime and what takes the service down. */
+  /** Set to false to skip the sensitivity, importance and cut-set analysis. */
   readonly insight?: boolean;
-  /** True: exponential laws stand in for all others, where many models are solved only to be told apart. */
+  /**
+   * If true, every distribution is replaced by an exponential of the same mean, which suffices when many models are
+   * solved only to rank them.
+   */
   readonly onlyMeans?: boolean;
   /** Outages that the model leaves out and that are added in closed form. */
   readonly inSeries?: readonly IndependentOutage[];
 }
 
-/** The share of time down in any phase but the planned one, added up: what little is left beside much planned work keeps its digits. */
+/**
+ * Returns the fraction of time down in any phase except planned work. It sums the phases instead of subtracting, so a
+ * small remainder next to much planned work keeps its precision.
+ */
 function unplannedOf({ plans, causes }: Model, level: (name: string) => number): number {
   if (!plans) return level("down");
   const phases = causes.filter((name) => causeOf(name)?.partition === "phase" && name !== "phase:planned");
   return phases.reduce((sum, name) => sum + level(name), 0);
 }
 
-/** Figures of a model solved as a Markov chain: no error but that of the laws that had to be replaced, which the notes name. */
+/**
+ * Computes a model's metrics by solving its Markov chain. The only error comes from approximated distributions, which
+ * the notes list.
+ */
 export function exactFigures(model: Model, horizon: number, options: ExactOptions = {}): Figures {
   const likened = likeTheLaws(model, options, options.insight !== false);
   const { chain, pi, plain, off, nearer } = likened;
-  // What begins anew is followed last, as it takes long.
+  // Transient metrics are computed last, because they take long.
   const isLate = options.goOn?.() === false;
   const forgotten = isLate ? Number.POSITIVE_INFINITY : agesForgotten(chain);
   const { inSeries = [] } = options;
@@ -98,11 +107,11 @@ export function exactFigures(model: Model, horizon: number, options: ExactOption
   };
 }
 
-/** How often a second a level goes up from nothing. */
+/** Returns the steady-state rate per second at which a reward increases. */
 const rises = (chain: Chain, pi: Float64Array, at: number): number =>
   longRunMean(pi, riseRates(chain, levelVector(chain, at)));
 
-/** The levels by which events are known; data is lost when the level rises. */
+/** The reward whose increase signals each kind of event. */
 const RISING = {
   outages: "down",
   splits: "twoWriters",
@@ -110,7 +119,7 @@ const RISING = {
   dataLosses: "dataLost",
 } as const;
 
-/** @param forgotten seconds from which on the chain may tell what comes of a beginning with everything new. */
+/** @param validFrom the time in seconds from which the chain's transient results from an all-new start are valid. */
 function chainOf(model: Model, { chain, pi }: Likened, horizon: number, forgotten: number): Reader {
   const { services } = model;
   const has = (name: string) => chain.levelNames.includes(name);
@@ -152,13 +161,16 @@ function chainOf(model: Model, { chain, pi }: Likened, horizon: number, forgotte
   };
 }
 
-/** True when some law of a solved model is not its own. */
+/** Returns whether the notes of an exact result list any approximated distribution. */
 export const approximates = (notes: readonly string[]): boolean => replacedLaws(notes) > 0;
 
-/** Mean lives that pass until it matters little, a twentieth, that all were new at the same moment. */
+/** Number of mean lifetimes after which an all-new start matters little (about 5%). */
 const LIVES = 10;
 
-/** Seconds from which on a chain may tell what comes of a beginning with everything new, where it has forgotten the age of something. */
+/**
+ * Returns the time in seconds from which transient results from an all-new start are valid, if the chain ignores the
+ * aging of some lifetime.
+ */
 const agesForgotten = ({ approximated }: Chain): number =>
   LIVES * Math.max(0, ...approximated.map(({ ageless }) => ageless));
 
@@ -170,7 +182,7 @@ const IN_SERIES =
   "the outages of the environment are added in closed form; single years and the time to the first outage need a simulation (hasim run)";
 const TOO_LARGE = "mission figures: the chain is too large for nine digits, or hardly mixes; simulate instead";
 
-/** From a beginning with everything new to the first outage, or the first rise of another level. */
+/** Returns the mean time from an all-new start to the first outage, or to the first increase of another reward. */
 function firstOutage(chain: Chain, forgotten: number, level = DOWN): Estimate | null {
   if (forgotten === Number.POSITIVE_INFINITY) return null;
   const seconds = meanTimeToFirstOutage(chain, level);
@@ -188,7 +200,7 @@ function byCause(chain: Chain, pi: Float64Array, wanted: string): Record<string,
   return causes;
 }
 
-/** How often each service of a stack goes down. */
+/** Returns how often each service of a stack goes down. */
 function outagesOfServices({ levels }: Model, rising: (level: number) => Estimate): Record<string, Estimate> {
   const found: Record<string, Estimate> = {};
   for (let service = 0, at = levels.indexOf(serviceLevel(0)); at >= 0; at = levels.indexOf(serviceLevel(++service)))

@@ -3,8 +3,9 @@ import type { Estimate } from "../kernel/statistics/estimates.js";
 import type { Reader } from "./reader.js";
 
 /**
- * How an estimate is written, with its interval: `upTime` is an availability, told of the unavailability; `onceIn` turns rare events a year
- * into the time between them; `wait` is a time that a queue may make endless.
+ * How an estimate and its interval are formatted. `upTime` is an availability, computed from the unavailability;
+ * `onceIn` shows rare yearly events as the time between them; `wait` is a time that an overloaded queue may make
+ * infinite.
  */
 export type Unit =
   | "upTime"
@@ -20,34 +21,42 @@ export type Unit =
   | "count"
   | "number";
 
-/** A row of a table: a name, set in where it belongs to the row above, and a value in its unit; a name alone is a heading. */
+/**
+ * A table row: a label, indented if it belongs to the row above, and a value with its unit. A label alone is a heading.
+ */
 export type Row = readonly [words: string, value?: Estimate, unit?: Unit];
 
-/** What other figures follow from, of the whole or of one of its services. */
+/** The metrics from which others are derived, for the whole system or for one service. */
 export interface Basis {
   readonly unavailability: Estimate;
   readonly outagesPerYear: Estimate;
   readonly planned?: Estimate;
 }
 
-/** How a figure is told. */
+/** How a metric is documented and displayed. */
 export interface Shown<Value = never, Form extends z.ZodType = z.ZodType> {
-  /** What it means, in the schema and the glossary. */
+  /** The metric's description in the schema and the glossary. */
   readonly means: string;
-  /** What it is in JSON. */
+  /** The schema of its JSON value. */
   readonly form: Form;
-  /** Its name in tables, and how it is written there; in several units it has a row for each. */
+  /** Its label and unit in tables. With several units it gets a row for each. */
   readonly words?: string;
   readonly unit?: Unit | readonly Unit[];
-  /** True: it is that of one service, where a cluster has several. */
+  /** True if the metric refers to a single service of a cluster that has several. */
   readonly ofOne?: true;
-  /** True: told too wherever designs, or places of a sweep, stand side by side; that is per service, so it must be `ofOne`. */
+  /**
+   * True if the metric also appears in comparisons of designs and in sweeps. Those are per service, so it requires
+   * `isPerService`.
+   */
   readonly compared?: true;
-  /** Its rows, where it has others than one. */
+  /** Returns the metric's table rows, if it does not have the default single row. */
   readonly rows?: (value: NonNullable<Value>, beside: Basis) => readonly Row[];
 }
 
-/** A figure that a reading finds, and one that follows from others. */
+/**
+ * A metric that is measured from a solver's results. A `DerivedMetricDefinition` is computed from other metrics
+ * instead.
+ */
 export interface Figure<Value, Form extends z.ZodType> extends Shown<Value, Form> {
   find(by: Reader): Value;
 }
@@ -58,5 +67,5 @@ export interface Following<Form extends z.ZodType> extends Shown<Estimate, Form>
 export const found = <Value, Form extends z.ZodType>(figure: Figure<Value, Form>): Figure<Value, Form> => figure;
 export const following = <Form extends z.ZodType>(figure: Following<Form>): Following<Form> => figure;
 
-/** Does it say more than "not modelled"? */
+/** Returns whether an estimate says more than "not modeled". */
 export const isKnown = ({ mean, high }: Estimate): boolean => (mean === null ? Number.isFinite(high) : high > 0);

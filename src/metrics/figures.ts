@@ -10,41 +10,44 @@ import type { Found } from "./list.js";
 
 export type Method = Filled<typeof howFound>["method"];
 
-/** What a reading says of a model, before money and objectives. Seconds, per year, shares of one. */
+/**
+ * Everything a solver reports about a model, before costs and objectives are applied. Units are seconds, events per
+ * year and fractions of 1.
+ */
 export interface Figures extends Found, Filled<typeof howFound> {
-  /** Yearly rate of the incidents that test an objective in a disruption class (`selectTestRate`). */
+  /** Yearly rate of the incidents that test an objective in a disruption class (`getRtoRelevantIncidentRate`). */
   incidents(of: DisruptionClass): Estimate;
-  /** Outages of a service longer than the objective; null where the reading follows no paths. */
+  /** Service outages longer than the RTO; null if the solver does not follow sample paths. */
   readonly violations: (Violations & { readonly byClass: readonly Violations[] }) | null;
-  /** Incidents that lose data, a year: those of one cause, of one class of disruption, of both, or all. */
+  /** Data-loss incidents per year, optionally restricted to one cause, one disruption class, or both. */
   dataLosses(cause?: CountedLoss, of?: DisruptionClass): Estimate;
-  /** Left out where no chain was solved, or nobody asked. */
+  /** Absent if no chain was solved or the analysis was not requested. */
   readonly insight?: Insight;
   readonly yearlyDowntime?: YearlyDowntime | null;
-  /** Left out where no chain was solved. */
+  /** Absent if no chain was solved. */
   readonly solved?: Solved;
-  /** What the work comes to beside being served, by ordinary replications; left out by other readings. */
+  /** Workload metrics other than availability, from plain Monte Carlo; absent with other solvers. */
   readonly work?: Readonly<Record<string, Estimate>>;
-  /** Money a year that long outages cost beyond the price of their seconds; null where nobody follows single ones. */
+  /** What long outages cost per year on top of the per-second price; null if individual outages are not followed. */
   readonly dearer: Estimate | null;
-  /** Money a year that is paid by the month or year for its downtime; null where nobody sees single ones. */
+  /** Service credits paid per year; null if individual months or years are not observed. */
   readonly credits: Estimate | null;
-  /** Money that the outages of each year seen cost; null where the reading sees no single years, or nobody says. */
+  /** The outage cost of each simulated year; null if individual years are not observed or no costs are given. */
   readonly yearlyCost: Durations | null;
-  /** Service-seconds down in each year seen; null where the reading sees no single years. */
+  /** Service downtime in seconds in each simulated year; null if individual years are not observed. */
   readonly yearly: Durations | null;
 }
 
-/** Splits "phase:failover" into its partition and its cause; null for a level that is no cause. */
+/** Splits "phase:failover" into its breakdown and its cause. Returns null for a reward that is not a cause. */
 export function causeOf(level: string): { readonly partition: "phase" | "origin"; readonly name: string } | null {
   const [partition, name] = level.split(":");
   return name !== undefined && (partition === "phase" || partition === "origin") ? { partition, name } : null;
 }
 
-/** What a reading tells of single outages and years, where it follows none. */
+/** The values of the per-outage and per-year metrics for a solver that observes neither. */
 export const NONE_FOLLOWED = { violations: null, dearer: null, credits: null, yearlyCost: null, yearly: null } as const;
 
-/** A solved chain knows the long run; whatever it cannot tell is seen in a sample. */
+/** Combines the steady-state metrics of a solved chain with simulated values for whatever the chain cannot give. */
 export function besideSample(solved: Figures, seen: Figures): Figures {
   const told = Object.entries(solved).map(([key, value]) => [key, value ?? seen[key as keyof Figures]]);
   const { replications, simulatedYears, warnings } = seen;

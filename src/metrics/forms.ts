@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { estimate, type Filled, number, text, texts } from "../kernel/statistics/schemas.js";
 
-/** How single years turn out, averaged over the services. */
+/** The distribution of downtime in a single year, averaged over the services. */
 export const yearlyDowntime = z.object({
   without: estimate.describe("Probability of a year without downtime."),
   within: z
@@ -10,7 +10,7 @@ export const yearlyDowntime = z.object({
   quantiles: z.object({ p50: estimate, p95: estimate, p99: estimate }).nullable().describe("Seconds."),
 });
 
-/** What a solved chain says of its downtime: what moves it, what it hangs on, what takes the service down. */
+/** The analysis of a solved Markov chain: sensitivities, component importance and cut sets. */
 export const insight = z.object({
   sensitivity: z
     .array(z.object({ parameter: z.string(), elasticity: number }))
@@ -39,7 +39,7 @@ export const insight = z.object({
 export type YearlyDowntime = Filled<typeof yearlyDowntime>;
 export type Insight = Filled<typeof insight>;
 
-/** How an answer was found. */
+/** How a result was computed: the method, the sample size, and any notes and warnings. */
 export const howFound = z.object({
   method: z.enum(["crude", "exact", "accelerated"]),
   replications: number.describe("Of an exact answer: those that single outages were seen in, if any."),

@@ -9,7 +9,7 @@ import type { Reader } from "./reader.js";
 export interface IndependentOutage {
   readonly cause: string;
   readonly disruptionClass: DisruptionClass;
-  /** Outages per second in the long run. */
+  /** Outages per second in steady state. */
   readonly rate: number;
   /** Share of the time in which the service is down for this cause. The shares of several causes add up. */
   readonly unavailability: number;

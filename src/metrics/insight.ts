@@ -10,16 +10,22 @@ import { importances } from "../solvers/markov/steadyState/importance.js";
 import { steadyState } from "../solvers/markov/steadyState/steadyState.js";
 import type { Insight } from "./forms.js";
 
-/** Smaller elasticities are rounding. */
+/** Smaller elasticities are rounding error. */
 const NOTHING = 1e-9;
 
-/** The same of a model that is solved for it. @throws TooManyStates */
+/**
+ * Generates and solves a model's Markov chain, and returns `analyzeDowntimeSensitivity` of it.
+ * @throws TooManyStatesError
+ */
 export function solvedInsight(model: Model, options: EnumerateOptions): Insight {
   const chain = enumerate(model, options);
   return insightOf(model, chain, steadyState(chain));
 }
 
-/** What a solved chain says beyond its figures: what moves the downtime of a service, what it hangs on, what takes one down. */
+/**
+ * Analyzes the service downtime of a solved chain: its sensitivity to parameters, the importance of components, and the
+ * cut sets.
+ */
 export function insightOf(model: Model, chain: Chain, pi: Float64Array): Insight {
   const down = levelVector(chain, SERVICE_DOWN);
   return {
@@ -29,12 +35,12 @@ export function insightOf(model: Model, chain: Chain, pi: Float64Array): Insight
   };
 }
 
-/** What takes a service down, in words. */
+/** Returns the cut sets of a service, with readable fault names. */
 export function faultsOf(model: Model, chain: Chain): Insight["cutSets"] {
   return cutSets(chain).map(({ faults, outage }) => ({ faults: faults.map((fault) => nameOf(model, fault)), outage }));
 }
 
-/** Elasticities by parameter in words, the largest first; laws of one name are stretched together. */
+/** Returns the elasticities by parameter name, largest first. Distributions with the same name are scaled together. */
 function sensitivity(model: Model, chain: Chain, pi: Float64Array, down: Float64Array): Insight["sensitivity"] {
   const found = elasticities(chain, pi, down);
   if (!found) return [];

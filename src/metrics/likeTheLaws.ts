@@ -9,40 +9,56 @@ import type { StandIn } from "../solvers/markov/stateSpace/standIns.js";
 import { type Rivalled, rivalled } from "../solvers/markov/steadyState/rivals.js";
 import { ELIMINATED_IF_NEED_BE, longRunMean, steadyState } from "../solvers/markov/steadyState/steadyState.js";
 
-/** States up to which laws get phases that nobody asked for: elimination finds their long run where nothing else does. */
+/**
+ * Up to this many states, distributions get phases automatically, because GTH elimination can still solve the chain
+ * where iteration fails.
+ */
 const SMALL = ELIMINATED_IF_NEED_BE;
-/** A law that moves the downtime by less may be exponential. */
+/** A distribution whose shape changes the downtime by less than this fraction may stay exponential. */
 const SLIGHT = 1e-3;
-/** Phases in a row for laws that hardly vary: as many of these as the size of the chain allows. */
+/**
+ * The numbers of phases in series to try for nearly deterministic distributions. The largest that the chain's size
+ * allows is used.
+ */
 const ROWS = [100, 20, 5] as const;
 
 /**
- * Downtime that the second fault begins, during the repair of the first, depends on what phases are fitted to. Faults after that
- * come while more is left of long repairs.
+ * Downtime that starts with a second fault during the first repair is what the phases are fitted for. Beyond this mean
+ * number of faults, later ones arrive when more is left of long repairs.
  */
 const SECOND_FAULT = 2.5;
 const OFTEN = [2, 1] as const;
-/** Then phases are held against those that know the long repairs better: fitted to faults that come as much more rarely. */
+/**
+ * In that case the fit is checked against one that captures long repairs better, fitted at these much lower multiples
+ * of the fault rate.
+ */
 const RARELY = [1 / 32, 1 / 64] as const;
 
 type Options = EnumerateOptions & { readonly onlyMeans?: boolean };
 
-/** A chain with its long run, whose stand-ins are as like the laws as its size allows. */
+/**
+ * A Markov chain and its steady state, with phase-type approximations as close to the true distributions as its size
+ * allows.
+ */
 export interface Likened {
   readonly chain: Chain;
   readonly pi: Float64Array;
-  /** The same with exponential stand-ins for all that nobody chose, where that is another: fewer states. */
+  /** The smaller chain with exponential approximations wherever no phases were requested, if that differs. */
   readonly plain?: { readonly chain: Chain; readonly pi: Float64Array };
-  /** By what share of itself the downtime may be wrong, as far as another solution tells; 0 where every law is its own. */
+  /**
+   * The estimated relative error of the downtime, from comparison with another solution; 0 if no distribution is
+   * approximated.
+   */
   readonly off: number;
-  /** Activities whose laws phases would bring nearer, though the chain is too large to have them unasked. */
+  /** Activities for which more phases would help, but would make the chain too large to add them automatically. */
   readonly nearer: ReadonlySet<string>;
 }
 
 /**
- * Solves a model with laws as they are where they are made of phases, and with phases fitted to those others that matter. Which do, and at
- * which rates faults strike meanwhile, is known from a first solution with exponential laws. How far off the answer may be is found by a
- * third one, whose phases are fitted at other rates, and of laws that keep an exponential stand-in by what the first said.
+ * Solves a model with exact phases for phase-type distributions and fitted phases for the other distributions that
+ * matter. A first solution with exponentials shows which matter, and at what rates faults occur while they run. The
+ * error is estimated from a third solution with phases fitted at other rates, plus the first-order effect of the
+ * distributions that stay exponential.
  */
 function likened(model: Model, options: Options, isCompared: boolean): Likened {
   const { chain, statesWith } = enumerateToForecast(model, options);
@@ -75,14 +91,14 @@ function likened(model: Model, options: Options, isCompared: boolean): Likened {
   return { ...solved, off: rough + Math.abs(down(other) / down(solved) - 1), nearer };
 }
 
-/** How many faults, at least, bring about what is down, on average over the downtime. */
+/** Returns the minimum number of faults needed to reach a down state, averaged over the downtime. */
 function faultsBehind(chain: Chain, pi: Float64Array): number {
   const { states, firstEdge, target, steps, stepOf } = chain;
   const faults = new Float64Array(states).fill(Number.POSITIVE_INFINITY);
   faults[0] = 0;
   for (let count = 0, at = [0]; at.length > 0; count++) {
     const later: number[] = [];
-    // What happens without a fault is walked at once: `at` grows while it is gone through.
+    // Transitions without a fault cost nothing (0-1 breadth-first search), so `at` grows during the loop.
     for (const s of at) {
       for (let e = firstEdge[s]!; e < firstEdge[s + 1]!; e++) {
         const [to, isFault] = [target[e]!, steps[stepOf[e]!]!.clock];
@@ -102,7 +118,10 @@ function faultsBehind(chain: Chain, pi: Float64Array): number {
   );
 }
 
-/** The same; phases that somebody chose are held against those that would have been fitted. */
+/**
+ * Solves a model with automatically fitted phases. If the caller chose some phases, the error estimate includes their
+ * difference from the automatic fit.
+ */
 export function likeTheLaws(model: Model, options: Options, isCompared: boolean): Likened {
   const found = likened(model, options, isCompared);
   const isChosen = found.chain.approximated.some(({ activity }) => options.phases?.[activity] !== undefined);
@@ -111,15 +130,18 @@ export function likeTheLaws(model: Model, options: Options, isCompared: boolean)
   return { ...found, off: free.off + Math.abs(down(free) / down(found) - 1) };
 }
 
-/** A row as long as allowed is not long enough: how much that matters, half of it shows. */
+/**
+ * Returns the phase limit for the comparison fit. A series of the maximum length is too short, and halving it shows how
+ * much that matters.
+ */
 function fewer({ phases }: StandIn): number {
   const { length } = phases.rates;
   return (ROWS as readonly number[]).includes(length) ? Math.ceil(length / 2) : ROWS[0];
 }
 
 /**
- * The laws for which an exponential one stands in, as nobody chose another.
- * Of what goes round for ever and is met at any moment any law will do.
+ * Returns the distributions that are approximated as exponential by default. Periodic activities observed at a random
+ * moment are excluded, since their shape does not matter.
  */
 function replaced({ steps }: Chain, { phases = {} }: EnumerateOptions): Set<Law> {
   const goesRound = new Set(steps.flatMap(({ law }) => (law.restOf ? [law, law.restOf] : [])));
@@ -136,7 +158,10 @@ function solve(model: Model, options: EnumerateOptions): { chain: Chain; pi: Flo
 
 const down = ({ chain, pi }: { chain: Chain; pi: Float64Array }): number => longRunMean(pi, levelVector(chain, DOWN));
 
-/** Phases for a law at multiples of the rate at which faults strike while it runs. Of a life they know the age only roughly. */
+/**
+ * Fits phases to a distribution at multiples of the rate at which faults occur while it runs. For a lifetime, they
+ * track the age only roughly.
+ */
 function fittedTo({ law, rate }: Rivalled, [s, t]: readonly [number, number], most: number): StandIn {
   const phases = fittedPhases(law, [s * rate, t * rate], most);
   const count = phases.rates.length;

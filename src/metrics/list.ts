@@ -7,8 +7,8 @@ import { ownFoundBy } from "./own.js";
 import type { Reader } from "./reader.js";
 
 /**
- * Every figure of an answer by its key in `--json`, in the order in which it is printed. Schema, details, CSV, reports and the glossary
- * follow from this list. What only some designs have stands in `own.ts`.
+ * Every metric of a result by its key in `--json`, in display order. The schema, the details view, CSV, reports and the
+ * glossary are generated from this list. Metrics that only some designs have are in `designSpecificMetrics.ts`.
  */
 export const FIGURES = {
   availability: following({
@@ -132,7 +132,7 @@ export const FIGURES = {
   }),
 };
 
-/** What is told of a cluster, and not of services that depend on one another. */
+/** Metrics that are reported for a cluster, but not for a stack of dependent services. */
 const OF_ONE_CLUSTER = [
   "served",
   "perService",
@@ -148,7 +148,7 @@ const OF_ONE_CLUSTER = [
 
 type List = typeof FIGURES;
 type Key = keyof List;
-/** Those that a reading finds, and all of them. */
+/** The keys of the metrics that are measured rather than derived. */
 type FoundKey = { [K in Key]: List[K] extends { find: unknown } ? K : never }[Key];
 type Value<K extends Key> = List[K] extends { find(by: Reader): infer Of } ? Of : Estimate;
 export type Found = { readonly [K in FoundKey]: Value<K> };
@@ -156,25 +156,25 @@ export type Told = { readonly [K in Key]: Value<K> };
 
 const entries = Object.entries(FIGURES);
 
-/** What a reading finds. */
+/** Measures every non-derived metric from a solver's results. */
 export const foundBy = (by: Reader): Found =>
   Object.fromEntries(entries.flatMap(([key, one]) => ("find" in one ? [[key, one.find(by)]] : []))) as unknown as Found;
 
-/** The same with what follows from it, in the order of the list. */
+/** Adds the derived metrics to the measured ones, in registry order. */
 export const toldOf = (all: Found): Told =>
   Object.fromEntries(
     entries.map(([key, one]) => [key, "from" in one ? one.from(all) : all[key as FoundKey]]),
   ) as unknown as Told;
 
-/** The same of a stack: of its figures, or their forms. */
+/** Removes the metrics that do not apply to a stack from a record of values or schemas. */
 export const ofStack = <All extends object>(all: All): Omit<All, (typeof OF_ONE_CLUSTER)[number]> =>
   Object.fromEntries(Object.entries(all).filter(([key]) => !OF_ONE_CLUSTER.some((one) => one === key))) as never;
 
-/** What follows for one of several services. */
+/** Computes the derived metrics for one of several services. */
 export const followingFrom = (basis: Basis): Readonly<Record<string, Estimate>> =>
   Object.fromEntries(entries.flatMap(([key, one]) => ("from" in one ? [[key, one.from(basis)]] : [])));
 
-/** The forms of all, for a schema. */
+/** The schema of each metric, with its description. */
 export const FORMS = Object.fromEntries(
   entries.map(([key, { form, means }]) => [key, form.describe(means)]),
 ) as unknown as { [K in Key]: List[K]["form"] };

@@ -7,14 +7,14 @@ import { compensatedSum } from "../kernel/statistics/sum.js";
 import { Column, UNSEEN_OUTAGE } from "../solvers/simulation/observers/observation.js";
 import type { Table } from "./sample.js";
 
-/** Seconds down in a mission as long as a replication, which begins with everything new. */
+/** Estimates the downtime in seconds of a mission that starts with everything new and is as long as a replication. */
 export function missionDowntime(sample: Table, level: number): Estimate {
   const { horizon, unseenOutage = UNSEEN_OUTAGE } = sample.observation;
   const down = sample.column(Column.MISSION_DOWN);
   return downtimeInterval(down, 1, bunched(down, horizon), level, unseenOutage, horizon);
 }
 
-/** How often something comes in it, by the column that counts it. */
+/** Estimates how often an event occurs in the mission, from the column that counts it. */
 export function missionCount(sample: Table, column: number, level: number): Estimate {
   const counts = sample.column(column);
   return positiveTotalInterval(counts, 1, bunched(counts), level, 1);
@@ -31,15 +31,16 @@ export function missionShare(sample: Table, column: number, level: number): Esti
 }
 
 /**
- * A mission that lasts longer than the replications do: so much more time, in which things go on as in the long run. That the start is
- * forgotten by then is what a replication is at least as long as the warm-up for.
+ * Extends a total to a mission that is longer than the replications by `rest`, using the steady-state rate for the
+ * remainder. Replications are at least as long as the warm-up, so the initial transient is over by then.
  */
 export const goesOn = (begun: Estimate, perTime: Estimate, rest: number): Estimate =>
   rest > 0 ? together(begun, { ...times(perTime, rest), mean: (perTime.mean ?? 0) * rest }) : begun;
 
 /**
- * Probability that something comes in such a mission: as if it came at random in the rest of it. Whatever it does, it is no less probable than in
- * the time that was seen, and by no more than it is expected to come in the rest.
+ * Extends the probability of an event to a mission that is longer than the replications by `rest`, assuming Poisson
+ * arrivals in the remainder. The bounds hold without that assumption: at least the simulated probability, and at most
+ * that plus the expected count in the remainder.
  */
 export function comesLater(begun: Estimate, perTime: Estimate, rest: number): Estimate {
   if (!(rest > 0)) return begun;

@@ -2,12 +2,15 @@ import type { Estimate } from "../kernel/statistics/estimates.js";
 import type { Unit } from "./figure.js";
 import type { Reader } from "./reader.js";
 
-/** A figure that only some designs have, or only who asks for it; under `figures` in `--json`. */
+/** A metric that only some designs have, or that appears only on request. It is listed under `figures` in `--json`. */
 interface Own {
   readonly words: string;
   readonly unit: Unit;
   readonly means: string;
-  /** Left out where it is a level that a part of the cluster declares, or comes of an account of the work. Null: there is none. */
+  /**
+   * Absent if the metric is a reward declared by a mechanism or comes from a work account. Returns null if it does not
+   * apply.
+   */
   readonly find?: ((by: Reader) => Estimate | null) | undefined;
 }
 
@@ -16,7 +19,7 @@ const keepsData = (by: Reader): boolean => by.has("dataLost");
 
 const own = (words: string, unit: Unit, means: string, find?: Own["find"]): Own => ({ words, unit, means, find });
 
-/** They are told in the order in which they are found. */
+/** The design-specific metrics by key. They are displayed in the order in which they are measured. */
 export const OWN: Readonly<Record<string, Own>> = {
   nodesUp: own("nodes working", "count", "Nodes that work, on average."),
   slotsServed: own("work placed", "share", "Share of the work that has a node, on average."),
@@ -97,7 +100,7 @@ export const OWN: Readonly<Record<string, Own>> = {
   enoughForOneLost: own("  with one lost", "seconds", "The same with one node lost."),
 };
 
-/** Levels that have figures of their own, or that only accounts of the work read. */
+/** Rewards that have standard metrics of their own, or that only work accounts read. */
 const TOLD_ELSEWHERE: ReadonlySet<string> = new Set([
   "down",
   "serviceDown",
@@ -107,10 +110,10 @@ const TOLD_ELSEWHERE: ReadonlySet<string> = new Set([
   "twoWriters",
 ]);
 
-/** Those of some levels that stand in an answer under their own names. */
+/** Returns those of the given rewards that appear in a result under their own names. */
 export const ownLevels = (levels: readonly string[]): string[] => levels.filter((level) => !TOLD_ELSEWHERE.has(level));
 
-/** What a reading finds of them, and of every level that parts declare. */
+/** Measures the design-specific metrics and the mean of every reward that mechanisms declare. */
 export function ownFoundBy(by: Reader): Record<string, Estimate> {
   const found = Object.fromEntries(ownLevels(by.levels).map((level) => [level, by.mean(level)]));
   for (const [key, { find }] of Object.entries(OWN)) {

@@ -3,38 +3,38 @@ import type { Estimate, Quantiles } from "../kernel/statistics/estimates.js";
 import type { Interval } from "../kernel/statistics/interval.js";
 import { meanInterval } from "../kernel/statistics/means/mean.js";
 
-/** How many of them never came. */
+/** Counts the durations that are infinite, meaning that the event never happened. */
 export const nevers = (times: Float64Array): number =>
   times.reduce((n, time) => n + (time < Number.POSITIVE_INFINITY ? 0 : 1), 0);
 
-/** Mean and quantiles of durations of which some may be infinite, each with its interval. */
+/** Returns the mean and quantiles, with confidence intervals, of durations that may include infinite ones. */
 export function quantiles(times: Float64Array, level: number): Quantiles {
   const durations = new Durations();
   for (const time of times) durations.add(time);
   return spreadOf(durations, meanOf(times, durations.min, level), (q) => orBound(durations.quantileInterval(q, level)));
 }
 
-/** What is told of durations, given their mean and how a quantile is found. */
+/** Builds the summary statistics of durations from their mean and a quantile function. */
 export const spreadOf = (
   { max, count }: Pick<Durations, "max" | "count">,
   mean: Estimate,
   at: (q: number) => Estimate,
 ): Quantiles => ({ mean, p5: at(0.05), p50: at(0.5), p95: at(0.95), p99: at(0.99), max, count });
 
-/** With one that never comes there is no mean, only a bound. */
+/** If any duration is infinite there is no mean, only a lower bound. */
 function meanOf(times: Float64Array, least: number, level: number): Estimate {
   if (nevers(times) > 0) return orBound({ mean: null, low: least, high: Number.POSITIVE_INFINITY, level });
   const { mean, low, high } = meanInterval(times, level);
   return { mean, low: Math.max(0, low), high, level };
 }
 
-/** A value that is never, with a bound that is not, is only known by that bound. */
+/** Turns an infinite estimate with a finite lower bound into that bound alone. */
 function orBound({ mean, low, high, level }: Interval): Estimate {
   if (low === Number.POSITIVE_INFINITY) return { mean: low, low, high: low, level };
   return { mean: mean === Number.POSITIVE_INFINITY ? null : mean, low, high, level };
 }
 
-/** How many of some durations lie in [from, to), in seconds; the last bin holds its end too. */
+/** The number of durations in [from, to), in seconds. The last bin includes its upper end. */
 export interface Bin {
   readonly from: number;
   readonly to: number;
@@ -42,8 +42,8 @@ export interface Bin {
 }
 
 /**
- * Equal bins, `most` at most, whose width is 1, 2 or 5 times a power of ten, over the finite ones of sorted durations;
- * durations that are all alike make one bin of no width.
+ * Counts the finite values of sorted durations in at most `max` equal bins, whose width is 1, 2 or 5 times a power of
+ * ten. Equal durations give one bin of zero width.
  */
 export function histogram(sorted: ArrayLike<number>, most: number): Bin[] {
   let finite = sorted.length;
@@ -59,7 +59,7 @@ export function histogram(sorted: ArrayLike<number>, most: number): Bin[] {
   return counts.map((count, i) => ({ from: (first + i) * width, to: (first + i + 1) * width, count }));
 }
 
-/** The least of 1, 2, 5, 10, … times a power of ten that is not below x > 0. */
+/** Returns the smallest of 1, 2 or 5 times a power of ten that is not below x > 0. */
 function roundWidth(x: number): number {
   const power = x.toExponential().split("e")[1];
   return [1, 2, 5].map((digit) => Number(`${digit}e${power}`)).find((width) => width >= x) ?? 10 * Number(`1e${power}`);

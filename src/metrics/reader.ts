@@ -2,50 +2,60 @@ import { isClusterModel } from "../cluster/model.js";
 import type { Model } from "../kernel/model.js";
 import { type Estimate, type Quantiles, UNKNOWN } from "../kernel/statistics/estimates.js";
 
-/** What is counted: outages of the whole, those of a service, second writers, losses of what storage keeps. */
+/**
+ * The events that are counted: outages of the whole system, outages of a service, split-brains, and data losses in
+ * storage.
+ */
 export type Event = "outages" | "serviceOutages" | "splits" | "dataLosses";
 
 /**
- * What a figure asks of a reading, whichever it is: replications (`simulated.ts`), weighted ones (`accelerated.ts`) or a solved chain
- * (`exact.ts`). What a reading cannot tell is null; shares are of the time, and anything a year is of the long run.
+ * The interface through which metrics query any solver's results: plain replications (`fromMonteCarlo.ts`), weighted
+ * ones (`fromRareEventSample.ts`) or a solved chain (`fromMarkovChain.ts`). A query that a solver cannot answer returns
+ * null. Shares are fractions of time, and yearly values refer to the steady state.
  */
 export interface Reader {
-  /** Services of the cluster, and how many must be up, or the whole is down. */
+  /** The number of services in the cluster, and how many must be up for the whole to be up. */
   readonly services: { readonly count: number; readonly needed: number };
-  /** Seconds of the mission, which begins with everything new. */
+  /** Length in seconds of the mission, which starts with everything new. */
   readonly mission: number;
-  /** Has the model such a level? */
+  /** Returns whether the model has this reward. */
   has(level: string): boolean;
-  /** Of a level that is mostly 0, or of several together; a model is never at a level that it does not have. */
+  /**
+   * Returns the time average of a reward that is mostly 0, or of the sum of several. A reward that the model lacks
+   * counts as 0.
+   */
   share(...levels: readonly string[]): Estimate;
-  /** The same of the demand served, seen from what is missing. */
+  /** Returns the fraction of demand served, estimated from the unserved part. */
   served(): Estimate;
-  /** Seconds a year. */
+  /** Returns planned downtime in seconds per year. `unplanned` and `secondsPerYear` use the same unit. */
   planned(): Estimate;
   unplanned(): Estimate;
   secondsOf(level: string): Estimate;
-  /** Seconds a year of downtime by what is being done about it, or by what began it. */
+  /** Returns downtime in seconds per year, by recovery phase or by originating fault. */
   causes(partition: "phase" | "origin"): Readonly<Record<string, Estimate>>;
-  /** What the parts of the cluster declare, and the mean of such a level. */
+  /** The rewards that the cluster's mechanisms declare. `mean` returns the time average of one. */
   readonly levels: readonly string[];
   mean(level: string): Estimate;
-  /** How often a year; of outages of services, for one of them. */
+  /** Returns events per year. Service outages are counted per service. */
   often(event: Event): Estimate;
-  /** The same of takeovers by another site. */
+  /** Returns site failovers per year. */
   siteFailovers(): Estimate | null;
-  /** Seconds from all new until it first comes. */
+  /** Returns the mean time in seconds from an all-new start to the first such event. */
   first(event: "outages" | "dataLosses"): Estimate | null;
-  /** How often it comes in the mission, and the probability that it does. */
+  /**
+   * Returns the expected number of such events in the mission. `probabilityInMission` gives the probability of at least
+   * one.
+   */
   timesInMission(event: "outages" | "siteFailovers"): Estimate | null;
   chanceInMission(event: "outages" | "siteFailovers" | "dataLosses"): Estimate | null;
   downInMission(): Estimate | null;
-  /** How long single ones last. */
+  /** Returns statistics of the individual durations of this kind. */
   lasting(what: "detection" | "recovery" | "outage"): Quantiles | null;
-  /** Seconds that such a share of the outages of a service stay within. */
+  /** Returns the duration in seconds within which this fraction of a service's outages end. */
   outagesWithin(share: number): Estimate | null;
 }
 
-/** Somebody who has not looked. */
+/** A source without data, for which every metric is unknown. */
 export const NOBODY: Reader = {
   services: { count: 1, needed: 1 },
   mission: 0,
@@ -68,13 +78,16 @@ export const NOBODY: Reader = {
   outagesWithin: () => null,
 };
 
-/** Services of a model, and how many of them must be up. */
+/** Returns a model's number of services, and how many of them must be up. */
 export function servicesOf(model: Model): Reader["services"] {
   const { count } = model.services;
   return { count, needed: count > 1 && isClusterModel(model) ? model.cluster.plant.need : count };
 }
 
-/** Each level while all is well: one that is then there is seen from what is missing. */
+/**
+ * Returns each reward's value in the healthy initial state. A reward that is nonzero there is estimated from its
+ * shortfall.
+ */
 export function levelsAtFirst(model: Model): Float64Array {
   const levels = new Float64Array(model.levels.length);
   model.measure(model.newWorld(), levels);

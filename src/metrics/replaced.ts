@@ -1,28 +1,28 @@
 import { counted } from "../input/format/said.js";
 import type { Approximation } from "../solvers/markov/stateSpace/chain.js";
 
-/** How a note begins that tells of it. */
+/** The prefix of a note that reports an approximated distribution. */
 export const REPLACED = "replaced: ";
 
-/** How the notes of an exact answer name a law that is not its own, and whether phases would bring it nearer. */
+/** Formats the note about an approximated distribution, with advice if more phases would improve it. */
 export function replacedNote({ activity, kind, by }: Approximation, isNearer: boolean): string {
   const advice = isNearer ? ` (--phases ${activity}=match comes nearer)` : "";
   return `${REPLACED}the ${kind} law of ${activity} by ${by}${advice}`;
 }
 
-/** Smaller differences are not worth a number. */
+/** Smaller relative errors are not reported as a number. */
 const LEAST = 1e-3;
 
-/** How far off the stand-ins may be. */
+/** Formats the note about how much the approximations may change the downtime. */
 export function offNote(off: number): string {
   if (off < LEAST) return "stand-ins: with the laws themselves downtime would differ by less than 0.1 %";
   return `stand-ins: with the laws themselves downtime may differ by ${Number((100 * off).toPrecision(2))} %`;
 }
 
-/** How many laws of a solved model are not their own. */
+/** Counts the approximated distributions in the notes of an exact result. */
 export const replacedLaws = (notes: readonly string[]): number => replacements(notes).length;
 
-/** What an exact answer is exact for, in words; undefined where every law is its own. */
+/** Summarizes the approximations of an exact result in a phrase; undefined if there are none. */
 export function standInsText(notes: readonly string[]): string | undefined {
   const replaced = replacements(notes);
   if (replaced.length === 0) return undefined;

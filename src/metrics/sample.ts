@@ -8,32 +8,35 @@ import type { Terms } from "../solvers/rareEvent/accelerate.js";
 import { Column, type Observation } from "../solvers/simulation/observers/observation.js";
 import { estimateCompliance, type OnTime } from "./compliance.js";
 
-/** What replications gave: a row of sums for each, in order of their number. */
+/** The output of a set of replications: one row of sums for each, in order. */
 export interface Table {
   readonly replications: number;
   readonly observation: Observation;
   readonly levelNames: readonly string[];
   readonly events: number;
-  /** True when the precision asked was not reached. */
+  /** True if the requested precision was not reached. */
   readonly cut: boolean;
-  /** One column over the replications. */
+  /** Returns one column, with a value per replication. */
   column(index: number): Float64Array;
 }
 
-/** Ordinary replications, and durations over all of them. */
+/** Plain Monte Carlo replications, with duration histograms over all of them. */
 export interface Sample extends Table {
   readonly durations: {
     readonly detection: Durations;
     readonly recovery: Durations;
     readonly outage: Durations;
-    /** By incident kind (`numberIncidentKind`). */
+    /** By incident kind (`impactAndDisruptionIndex`). */
     readonly recoveries: readonly Durations[];
     readonly yearly: Durations;
     readonly yearlyCost: Durations;
   };
 }
 
-/** A sample of weighted rows: outages are not whole numbers, and only sums over replications mean something. */
+/**
+ * Replications of rare-event simulation. Rows are weighted, so outage counts are fractional and only sums over
+ * replications are meaningful.
+ */
 export interface AcceleratedSample extends Table {
   readonly terms: Terms;
   readonly durations: {
@@ -41,42 +44,50 @@ export interface AcceleratedSample extends Table {
     readonly recovery: WeightedDurations;
     readonly outage: WeightedDurations;
   };
-  /** Excursions from all well with an outage, and the seconds from its begin until all is well again. */
+  /**
+   * Per replication: the excursions with an outage, and the seconds from the outage's start until the system is healthy
+   * again.
+   */
   readonly failed: Float64Array;
   readonly failedSeconds: Float64Array;
-  /** Activities of an ordinary simulation for each second it simulates. */
+  /** Events that plain simulation needs per simulated second. */
   readonly eventsPerSecond: number;
-  /** No life has a memory, and nodes are alike: all well is as good as new. */
+  /**
+   * True if all lifetimes are memoryless and the nodes identical, so that every healthy state is a regeneration point.
+   */
   readonly renews: boolean;
-  /** Why its intervals should not be trusted; empty when every guard held. */
+  /** Reasons not to trust the confidence intervals; empty if all checks passed. */
   readonly doubts: readonly string[];
 }
 
 export type Counted = Omit<Table, "cut">;
 
-/** Seconds at a level, or at several together, a replication; none at a level that the model does not have. */
+/**
+ * Returns each replication's time integral of a reward, or of the sum of several. A reward that the model lacks counts
+ * as 0.
+ */
 export function secondsAt(sample: Table, ...levels: readonly string[]): Float64Array {
   const known = levels.map((name) => sample.levelNames.indexOf(name)).filter((at) => at >= 0);
   return addedUp(sample, Column.LEVELS, known);
 }
 
-/** Seconds of downtime that nobody planned, a replication. */
+/** Returns each replication's unplanned downtime in seconds. */
 export function unplannedSeconds(sample: Table): Float64Array {
   const planned = secondsAt(sample, "phase:planned");
   return secondsAt(sample, "down").map((seconds, r) => Math.max(0, seconds - planned[r]!));
 }
 
-/** Seconds' worth of the demand that was not served, a replication. */
+/** Returns each replication's unserved demand, in seconds of full demand. */
 export const unservedSeconds = (sample: Table): Float64Array =>
   sample.levelNames.includes("served")
     ? secondsAt(sample, "served").map((seconds) => Math.max(0, sample.observation.horizon - seconds))
     : secondsAt(sample, "down");
 
-/** How many incidents lost data in the given kinds of ways (`lossKinds`), a replication. */
+/** Returns each replication's number of data-loss incidents of the given kinds (`listDataLossKindIndices`). */
 export const lossCounts = (sample: Table, kinds: readonly number[]): Float64Array =>
   addedUp(sample, Column.DATA_LOSSES, kinds);
 
-/** The sum of some columns, counted from the `first` of their kind. */
+/** Returns the per-replication sum of several columns, given as offsets from `first`. */
 export function addedUp(sample: Counted, first: number, columns: readonly number[]): Float64Array {
   if (columns.length === 1) return sample.column(first + columns[0]!);
   const total = new Float64Array(sample.replications);
@@ -87,12 +98,12 @@ export function addedUp(sample: Counted, first: number, columns: readonly number
   return total;
 }
 
-/** The outages of the whole, as sized events. */
+/** Returns the count and duration sums of the outages of the whole system. */
 export function outageEvents(sample: Counted): Events {
   return eventsOf(sample, Column.OUTAGES, Column.OUTAGE_SECONDS, Column.OUTAGE_SQUARES);
 }
 
-/** The outages of services, as sized events. */
+/** Returns the count and duration sums of the outages of individual services. */
 export function serviceOutageEvents(sample: Sample): Events {
   return eventsOf(sample, Column.SERVICE_OUTAGES, Column.SERVICE_SECONDS, Column.SERVICE_SQUARES);
 }
@@ -102,21 +113,21 @@ function eventsOf(sample: Counted, count: number, sum: number, squares: number):
   return { count: total(count), sum: total(sum), sumOfSquares: total(squares) };
 }
 
-/** Disruptions: how many services they struck, at how many moments. */
+/** How many times a service was hit, and at how many distinct moments. */
 export interface Struck {
   readonly incidents: number;
   readonly strikes: number;
 }
 
-/** Counts the incidents of the given kinds (`numberIncidentKind`). */
+/** Counts the incidents of the given kinds (`impactAndDisruptionIndex`). */
 export function struckBy({ column }: Pick<Table, "column">, kinds: readonly number[]): Struck {
   const count = (first: number) => kinds.reduce((sum, of) => sum + compensatedSum(column(first + of)), 0);
   return { incidents: count(Column.INCIDENTS_OF), strikes: count(Column.STRIKES_OF) };
 }
 
 /**
- * The share of disruptions after which services were back in time, all but `late` of them; null where there were none. Services that are
- * struck at one moment fare alike, so that they tell no more than one.
+ * Estimates the fraction of incidents after which the service was back in time, given how many were late; null without
+ * incidents. Services hit at the same moment share their fate, so they count as one trial.
  */
 export function keptAfter({ incidents, strikes }: Struck, late: number, level: number): Estimate | null {
   if (incidents === 0) return null;

@@ -41,7 +41,10 @@ import {
 } from "./sample.js";
 import { workFigures } from "./workFigures.js";
 
-/** Figures of a model from replications, each with its interval at the given level; `mission` lasts as long as these unless told. */
+/**
+ * Computes a model's metrics from plain Monte Carlo replications, with confidence intervals at the given level.
+ * `mission` defaults to the length of a replication.
+ */
 export function simulatedFigures(
   model: Model,
   sample: Sample,
@@ -78,7 +81,7 @@ export function simulatedFigures(
   };
 }
 
-/** The columns that hold how often something came in the mission, and whether it did. */
+/** The columns that count each event in the mission. `MISSION_FLAG_COLUMNS` say whether it occurred at all. */
 const IN_MISSION = { outages: Column.MISSION_OUTAGES, siteFailovers: Column.MISSION_SITE_FAILOVERS } as const;
 const CAME = {
   outages: Column.MISSION_FAILED,
@@ -97,7 +100,7 @@ function replicationsOf(model: Model, sample: Sample, mttf: Estimate | null, lev
     downtimeInterval(totals, horizon, events, level, unseen, 1);
   const shareOfLevel = remembered((name: string) => {
     if (name === "down") return shareOf(atLevel(name), outageEvents(sample));
-    // Of all services together: one that is down adds its share.
+    // Averaged over all services: each one that is down adds its share.
     if (name === "serviceDown")
       return shareOf(atLevel(name), serviceOutageEvents(sample), unseenAlone ? unseenOutage / services : unseenOutage);
     return shareOf(atLevel(name));
@@ -148,10 +151,10 @@ function countPerYear(sample: Sample, column: number | Float64Array, level: numb
   return times(estimateEventRate(counts, sample.observation.horizon, level), YEAR);
 }
 
-/** The kinds in which storage loses its data. */
+/** The kinds of data loss in which the storage loses its data. */
 export const BY_STORAGE = [...lossKinds("storage"), ...lossKinds("everything")];
 
-/** A figure a year for each cause of one partition that has any downtime. */
+/** Estimates the yearly downtime of each cause in one breakdown, omitting causes that have none. */
 export function byCause(
   sample: Table,
   wanted: string,
@@ -162,7 +165,7 @@ export function byCause(
     const cause = causeOf(level);
     if (cause?.partition !== wanted) continue;
     const own = sample.column(Column.LEVELS + i);
-    // Two origins of one name are told as one.
+    // Origins with the same name are reported as one.
     totals.set(cause.name, totals.get(cause.name)?.map((x, r) => x + own[r]!) ?? own);
   }
   const causes: Record<string, Estimate> = {};
@@ -170,7 +173,10 @@ export function byCause(
   return causes;
 }
 
-/** Seconds from storage that is new, or restored, to its next loss of data: the time in which it has its data, over losses. */
+/**
+ * Estimates the mean time in seconds from new or restored storage to its next data loss: the time with intact data
+ * divided by the number of losses.
+ */
 export function betweenLosses(sample: Table, { mean, low, high, level }: Estimate): Estimate {
   const { horizon } = sample.observation;
   const without = compensatedSum(secondsAt(sample, "dataLost"));
@@ -179,14 +185,17 @@ export function betweenLosses(sample: Table, { mean, low, high, level }: Estimat
   return { mean: mean === null ? null : between(mean), low: between(high), high: between(low), level };
 }
 
-/** The columns that hold the sum of some durations, and their number. */
+/** The columns with the sum and the count of each kind of duration. */
 export const LASTING = {
   detection: [Column.DETECTION_SECONDS, Column.DETECTIONS],
   recovery: [Column.RECOVERY_SECONDS, Column.RECOVERIES],
   outage: [Column.SERVICE_SECONDS, Column.SERVICE_OUTAGES],
 } as const;
 
-/** Quantiles of durations, and their mean by the columns that hold their sum and their number. Null without any. */
+/**
+ * Returns the quantiles of durations, and their mean from the columns with their sum and count. Returns null if there
+ * are none.
+ */
 export function quantiles(
   sample: Table,
   durations: Pick<Durations, "count" | "max" | "quantileInterval">,
@@ -198,7 +207,7 @@ export function quantiles(
   return spreadOf(durations, mean, (q) => durations.quantileInterval(q, level));
 }
 
-/** The columns that tell of violations, whatever the disruption. */
+/** The columns for RTO violations over all disruption classes. */
 const ALL: Readonly<Record<"outages" | "violations" | "yearsViolated", number>> & {
   readonly classes: readonly number[];
 } = {
@@ -208,7 +217,7 @@ const ALL: Readonly<Record<"outages" | "violations" | "yearsViolated", number>> 
   classes: [...DISRUPTION_CLASSES.keys()],
 };
 
-/** Those of one class, by its number. */
+/** Returns the columns for RTO violations of one disruption class. */
 const columnsOf = (of: number): typeof ALL => ({
   outages: Column.OUTAGES_OF + of,
   violations: Column.VIOLATIONS_OF + of,
@@ -216,7 +225,7 @@ const columnsOf = (of: number): typeof ALL => ({
   classes: [of],
 });
 
-/** Violations of the recovery time objective by a service; years are those of a service that lie whole in the long run. */
+/** Estimates a service's RTO violations. Years are service-years that lie wholly within the observation period. */
 function violations(sample: Sample, services: number, level: number, column: typeof ALL): Violations {
   const perYear = times(countPerYear(sample, column.violations, level), 1 / services);
   const outages = compensatedSum(sample.column(column.outages));
@@ -231,7 +240,7 @@ function violations(sample: Sample, services: number, level: number, column: typ
   };
 }
 
-/** What became of the precision asked. */
+/** Returns a note if the requested precision was not reached. */
 export function cutNote(sample: Table): string[] {
   if (!sample.cut) return [];
   return [`the precision asked was not reached; ${sample.events} events were simulated (allow more, or ask for less)`];
@@ -244,7 +253,9 @@ function unseenNote(unavailability: Interval, unseenOutage: number): string[] {
   ];
 }
 
-/** The first half of the long run must be like the second, or the warm-up was too short. */
+/**
+ * Warns if the two halves of the observation period differ significantly, which means that the warm-up was too short.
+ */
 function warmupWarning(sample: Sample): Figures["warnings"] {
   const down = sample.column(Column.LEVELS + DOWN);
   const first = sample.column(Column.FIRST_HALF_DOWN);

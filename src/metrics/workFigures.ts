@@ -4,7 +4,7 @@ import { Column } from "../solvers/simulation/observers/observation.js";
 import type { Figures } from "./figures.js";
 import type { Table } from "./sample.js";
 
-/** What the accounts of ordinary replications come to. */
+/** Computes the metrics of the work accounts from plain Monte Carlo replications. */
 export function workFigures(
   sample: Pick<Table, "observation" | "levelNames" | "column">,
   level: number,
@@ -22,7 +22,10 @@ export function workFigures(
   return told;
 }
 
-/** The same figures where nobody kept account: unknown, but for what follows without any, or from a solved chain. */
+/**
+ * Returns the workload metrics without a simulation: unknown, except for constants and those that follow from a solved
+ * chain.
+ */
 export function solvedWork(
   accounts: readonly Account[],
   { solved }: Pick<Figures, "solved">,

@@ -7,18 +7,18 @@ import { type Chain, levelVector } from "../solvers/markov/stateSpace/chain.js";
 import { occupation } from "../solvers/markov/transient/occupation.js";
 import type { YearlyDowntime } from "./forms.js";
 
-/** What a single year is held against. */
+/** The availability targets against which a single year is compared. */
 const AVAILABILITIES = [0.99, 0.999, 0.9995, 0.9999, 0.99999];
 const THRESHOLDS = AVAILABILITIES.map((availability) => (1 - availability) * YEAR);
 
-/** Of a solved chain; null where it is too large. */
+/** Computes the distribution of a year's downtime from a solved chain; null if the chain is too large. */
 export function exactYear(chain: Chain, pi: Float64Array): YearlyDowntime | null {
   const found = occupation(chain, pi, levelVector(chain, SERVICE_DOWN), YEAR, THRESHOLDS);
   if (!found) return null;
   return { without: exactly(found.none), within: table((i) => ({ ...found.within[i]!, level: 1 })), quantiles: null };
 }
 
-/** Of the whole years that a simulation has seen; null when it saw none. */
+/** Estimates the distribution of a year's downtime from the whole years of a simulation; null if there are none. */
 export function simulatedYear(years: Durations, level: number): YearlyDowntime | null {
   if (years.count === 0) return null;
   const share = (most: number) => clopperPearson(countUpTo(years, most), years.count, level);
@@ -38,7 +38,9 @@ function table(probability: (threshold: number) => YearlyDowntime["without"]): Y
   }));
 }
 
-/** How many are not above `most`; a bin that holds it counts as a whole when its middle is not above. */
+/**
+ * Counts the years with downtime up to `limit`. A bin that straddles it counts in full if its midpoint is not above it.
+ */
 function countUpTo(years: Durations, most: number): number {
   return years.bins().reduce((sum, { count, min, max }) => ((min + max) / 2 <= most ? sum + count : sum), 0);
 }

@@ -6,7 +6,7 @@ const range = z
   .object({ value: number, low: number, high: number })
   .describe("From presets: as they are, and at the ends of their ranges.");
 
-/** The answer of `capacity`, as `--json` prints it. */
+/** The schema of the `--json` output of `hasim capacity`. */
 export const capacitySchema = z.object({
   formatVersion: z.literal("1.0"),
   scenario: text,
@@ -49,16 +49,16 @@ export const capacitySchema = z.object({
   assumptions: resultSchema.shape.assumptions,
 });
 
-/** The answer of `capacity`. */
+/** The result of `hasim capacity`. */
 export interface CapacityResult extends Filled<typeof capacitySchema> {}
 /**
- * How a design carries more than one node can: every node serves all of it; each node has a part, and any spare takes any of them; or each
- * part has a cluster of its own.
+ * How a design scales beyond one node. `shared`: all nodes serve the whole load. `pooled`: each node serves a shard,
+ * and any spare can take over any shard. `own`: each shard has its own cluster.
  */
 export type Spread = CapacityResult["spread"];
-/** From when on how many nodes are needed. */
+/** The number of nodes needed from a given time on. */
 export type CapacityStep = CapacityResult["steps"][number];
-/** A figure from presets, and what it is at the ends of their ranges. */
+/** A value computed from presets, with its values at both ends of their ranges. */
 export interface Range extends Filled<typeof range> {}
-/** Room kept for the loss of a zone, against nodes launched when it happens, at the end of the horizon. */
+/** Compares keeping headroom for a zone outage with launching nodes when it happens, at the end of the horizon. */
 export type ZoneLoss = NonNullable<CapacityResult["zoneLoss"]>;

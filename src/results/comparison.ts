@@ -2,7 +2,7 @@ import { z } from "zod";
 import { estimate, type Filled, number, text } from "../kernel/statistics/schemas.js";
 import { resultSchema } from "./result.js";
 
-/** The answer of `compare`, as `--json` prints it. */
+/** The schema of the `--json` output of `hasim compare`. */
 export const compareSchema = z.object({
   formatVersion: z.literal("1.0"),
   results: z.array(resultSchema).describe("In the order asked."),
@@ -41,9 +41,11 @@ export const compareSchema = z.object({
     .describe("What carries that work, one for each design; then what else the nodes asked for would buy."),
 });
 
-/** Several designs on the same failures: the answer of `compare`; `hasim schema compare` says what each key means. */
+/**
+ * The result of `hasim compare`: several designs under the same failures. `hasim schema compare` documents each key.
+ */
 export interface Comparison extends Omit<Filled<typeof compareSchema>, "formatVersion"> {}
-/** What one design has more than another. */
+/** The downtime and outages of one design minus those of another. */
 export type Difference = Comparison["differences"][number];
-/** A design bought once or several times over. */
+/** A design with the number of copies that the compared workload requires. */
 export type Purchase = Comparison["purchases"][number];

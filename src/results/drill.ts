@@ -12,7 +12,7 @@ const threshold = z.object({
   passed: z.boolean(),
 });
 const standing = z.object({ subject: text, detail: text });
-/** Latency and times that may have no end. */
+/** Quantiles of a latency or time that may be infinite. */
 const spread = quantiles.extend({ max: endless });
 const latency = z.object({ mean: number, p5: number, p50: number, p95: number, p99: number });
 
@@ -29,7 +29,7 @@ const fault = z.object({
 });
 const happening = z.object({ at: number, what: text, subject: text, detail: text });
 
-/** An experiment on a cluster. */
+/** The result of a fault-injection experiment on a cluster. */
 const experimentSchema = z
   .object({
     formatVersion: z.literal("1.0"),
@@ -110,7 +110,7 @@ const experimentSchema = z
   })
   .describe("An experiment on a cluster. Times in seconds; those of a fault run from the fault. Shares of one.");
 
-/** One fault on a platform, many times. */
+/** The result of many trials of one fault on a platform. */
 const platformDrillSchema = z
   .object({
     formatVersion: z.literal("1.0"),
@@ -168,22 +168,22 @@ const platformDrillSchema = z
   })
   .describe("One fault on a platform. Times in seconds from the fault.");
 
-/** Either of the two. */
+/** The schema of the `--json` output of `hasim drill`: a cluster experiment or a platform drill. */
 export const drillSchema = z.union([experimentSchema, platformDrillSchema]);
 
-/** The answer of `drill` on a cluster; `hasim schema drill` says what each key means. */
+/** The result of `hasim drill` on a cluster. `hasim schema drill` documents each key. */
 export interface ExperimentResult extends Filled<typeof experimentSchema> {}
-/** The answer of `drill` on a platform. */
+/** The result of `hasim drill` on a platform. */
 export interface DrillResult extends Filled<typeof platformDrillSchema> {}
 export interface ThresholdResult extends Filled<typeof threshold> {}
-/** One fault; seconds from it. */
+/** The outcome of one injected fault. Times are in seconds since the fault. */
 export interface FaultResult extends Filled<typeof fault> {}
 export interface Happening extends Filled<typeof happening> {}
-/** What a node, or nodes alike, are doing. */
+/** The status of a node, or of a group of identical nodes. */
 export interface Standing extends Filled<typeof standing> {}
-/** What a node (or nodes alike: "node-2 to node-5"), the network, the quorum or the writers were, from change to change. */
+/** The successive states of a node (or a group: "node-2 to node-5"), the network, the quorum or the writers. */
 export type Lane = ExperimentResult["lanes"][number];
-/** Before the first fault, from it to the last recovery, and after that. */
+/** The request metrics before the first fault, from then until the last recovery, or afterward. */
 export type Phase = ExperimentResult["phases"][number];
-/** A span of time in which requests are served alike, all lanes together; requests a second. */
+/** An interval in which requests are served at constant rates, given per second for the whole cluster. */
 export type RequestsSpan = ExperimentResult["requests"][number];

@@ -56,7 +56,7 @@ const historyForecast = z.object({
   notes: texts,
 });
 
-/** The answer of `fit` as `--json` prints it. */
+/** The schema of the `--json` output of `hasim fit`. */
 export const fitSchema = z
   .object({
     formatVersion: z.literal("1.0"),
@@ -88,7 +88,7 @@ const judged = {
   verdict: z.enum(["worse", "better", "within chance"]).describe("The history, beside 95 % of the model's periods."),
 };
 
-/** What `--history` adds to the answer of `run` and `solve`. */
+/** The schema of what `--history` adds to the results of `run` and `solve`. */
 export const againstHistory = z
   .object({
     ...grounds,
@@ -128,8 +128,12 @@ export const againstHistory = z
   })
   .describe("The model held against a history of outages; only with --history.");
 
-/** What a history of outages shows; `hasim schema fit` says what each key means. */
+/**
+ * The result of `hasim fit`: statistics and fitted distributions for an outage history. `hasim schema fit` documents
+ * each key.
+ */
 export interface Fit extends Filled<typeof fitSchema> {}
 /** The downtime to expect in the period after a history, with its prediction interval. */
 export interface HistoryForecast extends Filled<typeof historyForecast> {}
+/** A comparison of a model with a recorded outage history. */
 export interface AgainstHistory extends Filled<typeof againstHistory> {}

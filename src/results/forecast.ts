@@ -11,7 +11,7 @@ const range = z
 
 const downtime = { downtimePerYear: range.describe("Seconds."), availability: range };
 
-/** The production forecast in the results of `run`, `solve`, `compare` and `sweep`. */
+/** The schema of the production forecast in the results of `run`, `solve`, `compare` and `sweep`. */
 export const forecast = z
   .object({
     environment: z.enum(["cloud", "datacenter", "server-room"]),

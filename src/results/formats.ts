@@ -1,5 +1,5 @@
 const FIRST = { version: "1.0", since: "0.1.0", brings: "everything" };
-/** Stored files say in `format` what they are: "plan 1.1". */
+/** From this version on, stored files identify themselves in `format`: "plan 1.1". */
 const NAMED = { version: "1.1", since: "0.2.0", brings: "format" };
 const PLAN: FormatVersion = {
   version: "1.1",
@@ -20,13 +20,12 @@ const RESULT_1_2 = {
 };
 
 /**
- * Every format that others keep or read, with its versions, the one in force last. When the shape of one differs from what was
- * released, test/released fails until it has a version here that is newer than the release.
- *
- * - New keys make a minor version, 1.1. Readers of 1.0 take such a document, so it keeps the `formatVersion` "1.0" that the schema
- *   published with them asks for; stored files say exactly what they are in `format`.
- * - Anything else that a reader of the version before could stumble on makes a major one: 2.0, in `formatVersion` too.
- * - Where a stored file of the version before lacks what the program needs, `upgrade` makes it what it would be today.
+ * The version history of every format that users store or parse, the current version last. If a format's shape differs
+ * from the released one, test/released fails until it has a version here that is newer than the release.
+ * - New keys make a minor version (1.1). Readers of 1.0 accept such a document, so it keeps the `formatVersion` "1.0"
+ * that their published schema requires; stored files give their exact version in `format`.
+ * - Any other change that could break an earlier reader makes a major version (2.0), in `formatVersion` too.
+ * - If a stored file of the previous version lacks something that the program needs, `upgrade` adds it.
  */
 export const FORMATS = {
   scenario: [
@@ -83,16 +82,16 @@ export interface FormatVersion {
   readonly version: string;
   /** The first release that writes it. */
   readonly since: string;
-  /** What is new or different, in words. */
+  /** What is new or different. */
   readonly brings: string;
-  /** Makes a document of the version before one of this. */
+  /** Converts a document from the previous version to this one. */
   readonly upgrade?: (older: Document) => Document;
 }
 
-/** A format and its version, as a stored file says it: "plan 1.1". */
+/** Returns a format's name and current version, as stored files state them: "plan 1.1". */
 export const formatInForce = (format: Format): string => `${format} ${FORMATS[format].at(-1)!.version}`;
 
-/** A stored document as it would be written today; or its version, where a later program wrote it than can be read. */
+/** Upgrades a stored document to the current version. Returns its version instead if that is too new to read. */
 export function upgraded(
   document: Document,
   versions: readonly FormatVersion[],
@@ -100,12 +99,12 @@ export function upgraded(
   const written = versionOf(document);
   if (majorOf(written) > majorOf(versions.at(-1)!.version)) return { newer: written };
   const known = versions.findIndex(({ version }) => version === written);
-  // Of a minor version that is not known yet only keys are new.
+  // An unknown minor version only adds keys.
   const later = known < 0 ? [] : versions.slice(known + 1);
   return { document: later.reduce((older, { upgrade }) => upgrade?.(older) ?? older, document) };
 }
 
-/** As the document says it; those of the first release may say none. */
+/** Returns the version that a document declares. Those of the first release may declare none. */
 function versionOf({ format, formatVersion }: Document): string {
   const said = typeof format === "string" ? format.split(" ").at(-1) : formatVersion;
   return typeof said === "string" && /^\d+\.\d+$/.test(said) ? said : "1.0";

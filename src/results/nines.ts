@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { type Filled, number, text } from "../kernel/statistics/schemas.js";
 
-/** The answer of `nines`, as `--json` prints it. */
+/** The schema of the `--json` output of `hasim nines`. */
 export const ninesSchema = z.object({
   formatVersion: z.literal("1.0"),
   rows: z.array(
@@ -18,6 +18,6 @@ export const ninesSchema = z.object({
   currency: text.nullable(),
 });
 
-/** What availabilities mean: time down, in seconds, and its money. */
+/** The downtime, in seconds, and its cost for each of several availabilities. */
 export interface NinesTable extends Omit<Filled<typeof ninesSchema>, "formatVersion"> {}
 export type NinesRow = NinesTable["rows"][number];

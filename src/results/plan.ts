@@ -181,7 +181,7 @@ const search = z.object({
   years: number.describe("Simulated in these; the figures of candidates are solved, or come from fresh seeds."),
 });
 
-/** The answer of `plan`, as `--json` prints it. */
+/** The schema of the `--json` output of `hasim plan`. */
 export const planSchema = z
   .object({
     formatVersion: z.literal("1.0"),
@@ -267,31 +267,37 @@ export const planSchema = z
   })
   .describe("Money a year for all copies, seconds a year for one service.");
 
-/** The answer of `plan`, as printed by `--json`. */
+/** The result of `hasim plan`, as printed by `--json`. */
 export interface PlanResult extends Filled<typeof planSchema> {}
-/** A purchase by name: replay one copy of it with `run --arch … --nodes … --repair-contract …`. */
+/** Identifies a candidate. One copy of it can be reproduced with `run --arch … --nodes … --repair-contract …`. */
 export interface CandidateName extends Filled<typeof candidateName> {}
-/** A candidate as judged. Money a year for all copies, seconds a year for one service. */
+/** An assessed candidate. Costs are per year for all copies; downtime is in seconds per year for one service. */
 export interface Judged extends Filled<typeof judged> {}
-/** With all nodes, and with one lost, once what it served is taken over; null: nobody is left. */
+/**
+ * Utilization and latency at peak demand with all nodes up, and in `oneLost` after one node has failed over (null if no
+ * node is left to serve).
+ */
 export type UnderLoad = NonNullable<Judged["underLoad"]>;
-/** Something to choose, with all that speaks for it and against it. */
+/** An option that a plan offers, with the details needed to compare it with the others. */
 export interface Option extends Filled<typeof option> {}
-/** What an option is best for; `nearestInBudget`: where nothing does what is asked; `today`: what there is. */
+/** Why an option is offered. `nearestInBudget` appears only if nothing is feasible; `today` is the current setup. */
 export type OptionKind = Option["is"][number];
-/** What a plan may not use, by its place in the needs. */
+/** A restriction on what a plan may use, identified by its path under `needs:`. */
 export type Constraint = Filled<typeof constraint>;
-/** What makes the advice what it is. */
+/** A factor that determines the recommendation. */
 export interface Decider extends Filled<typeof decider> {}
-/** An input at which the advice flips, the others held. */
+/** The value of one input at which the recommendation changes, all other inputs held constant. */
 export interface Flip extends Filled<typeof flip> {}
-/** The least change of one objective with which something is feasible, the others held; or a constraint without which something is. */
+/** The smallest change to one objective, or the removal of one constraint, that makes a candidate feasible. */
 export interface Relaxation extends Filled<typeof relaxation> {}
-/** Why nothing is feasible. */
+/** Explains why no candidate is feasible. */
 export type Obstacle = NonNullable<PlanResult["obstacle"]>;
-/** Something to buy, for all copies. */
+/** One line of the bill of materials, for all copies. */
 export interface Purchase extends Filled<typeof purchase> {}
-/** Nodes that have to be there as the demand grows, in all copies. */
+/** When nodes must be added as demand grows, over all copies. */
 export interface Growing extends Filled<typeof growing> {}
-/** How many candidates were searched: a race on common storms. Nobody's figures come from these. */
+/**
+ * Statistics of the race, with common random numbers, that shortlisted the candidates. No reported metric comes from
+ * the race.
+ */
 export interface Search extends Filled<typeof search> {}

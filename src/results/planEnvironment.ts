@@ -23,9 +23,10 @@ const measure = z.object({
   downtimeSavedPerYear: number.describe("Seconds, with everything else as recommended. Negative if it adds downtime."),
   isChosen: z.boolean(),
 });
+/** A practice or hardware addition, with its annual cost and the downtime that it saves. */
 export type Measure = Filled<typeof measure>;
 
-/** Practices and hardware side by side. */
+/** The schema of the table that compares practices with hardware by cost and downtime saved. */
 export const measuresSchema = z.object({
   rows: z.array(measure),
   conclusion: text

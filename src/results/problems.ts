@@ -4,7 +4,7 @@ import { number, text, texts } from "../kernel/statistics/schemas.js";
 import { jsonText } from "./json.js";
 import { type Review, reviewSchema } from "./review.js";
 
-/** What `check --json` prints. */
+/** The schema of the `--json` output of `hasim check`. */
 export const problemsSchema = z.object({
   formatVersion: z.literal("1.0"),
   problems: z
@@ -24,7 +24,7 @@ export const problemsSchema = z.object({
   moved: texts.optional().describe("What is different from the review that --diff names."),
 });
 
-/** Problems as `check --json` prints them, their keys in one order. */
+/** Formats problems as `check --json` prints them, with their keys in a fixed order. */
 export function problemsJson(problems: readonly Problem[], review?: Review, moved?: readonly string[]): string {
   const plain = problems.map(({ file, line = null, column = null, path, value = null, message, suggestion = null }) => {
     return { file, line, column, path, value, message, suggestion };

@@ -11,7 +11,7 @@ export type { Estimate, Quantiles } from "../kernel/statistics/estimates.js";
 export type { Method } from "../metrics/figures.js";
 export type { Insight, YearlyDowntime } from "../metrics/forms.js";
 
-/** Settings that a platform does not use as they were given. */
+/** Settings that a platform adjusts instead of using them as given. */
 const settingChanges = z
   .array(
     z.object({
@@ -64,7 +64,7 @@ const checkpoints = z
 const { splitBrain, figures, ...first } = FORMS;
 const { method, notes, warnings, ...seen } = howFound.shape;
 
-/** The answer of `run` and `solve` as `--json` prints it; the keys are printed in this order. */
+/** The schema of the `--json` output of `hasim run` and `hasim solve`. Keys are printed in this order. */
 export const resultSchema = z
   .object({
     formatVersion: z.literal("1.0"),
@@ -130,14 +130,14 @@ export const resultSchema = z
   })
   .describe("Times in seconds, rates per year of 8 766 h, shares of one.");
 
-/** The answer of `run`, `solve` and each entry of `compare`; `hasim schema result` says what each key means. */
+/** The result of `run` and `solve`, and each entry of `compare`. `hasim schema result` documents each key. */
 export interface Result extends Filled<typeof resultSchema> {}
 export type Assumption = Result["assumptions"][number];
 export interface Cost extends Filled<typeof cost> {}
-/** Where the nodes stand, and one of the places. */
+/** The placement of the nodes in failure domains, and the links between these. */
 export interface Layout extends Filled<typeof layout> {}
 export type Place = Layout["places"][number];
-/** A step of the recovery at another site. */
+/** One step of a failover to another site, with its completion time. */
 export type StepDone = NonNullable<Result["siteFailover"]>[number];
 export interface CheckpointCurve extends Filled<typeof checkpoints> {}
 export type DefaultThatMatters = Result["defaultsThatMatter"][number];

@@ -13,14 +13,14 @@ const service = z.object({
   assumed: texts.describe("What its files cannot know."),
 });
 
-/** What was made of the files of other programs. */
+/** What was imported from the config files of other programs. */
 const read = z.object({
   files: z.array(z.object({ file: text, format: text })),
   services: z.array(service),
   leftOut: z.array(z.object({ ...place, text })).describe("What bears on availability and is in no figure."),
 });
 
-/** What `import --json` prints. */
+/** The schema of the `--json` output of `hasim import`. */
 export const importSchema = z.object({
   formatVersion: z.literal("1.0"),
   ...read.shape,
@@ -46,7 +46,7 @@ const finding = z.object({
     .describe("Computed for the service by itself; null where no model tells it."),
 });
 
-/** What `check` says of the files of other programs. */
+/** The schema of what `hasim check` reports on the config files of other programs. */
 export const reviewSchema = read.extend({
   services: z.array(
     service.extend({
@@ -60,8 +60,8 @@ export const reviewSchema = read.extend({
 });
 
 export interface Read extends Filled<typeof read> {}
-/** The files of a cluster as a scenario: the answer of `import`. */
+/** The result of `hasim import`: a cluster's config files as a scenario. */
 export interface Imported extends Omit<Filled<typeof importSchema>, "formatVersion"> {}
-/** The files of a cluster with what an expert would say of them; `hasim schema check` says what each key means. */
+/** An expert review of a cluster's config files. `hasim schema check` documents each key. */
 export interface Review extends Filled<typeof reviewSchema> {}
 export type Reviewed = Review["findings"][number];

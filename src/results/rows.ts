@@ -1,5 +1,6 @@
-// Answers as one table of designs × places × figures: a run is one row, a comparison one a design, a sweep one a place. A stack has the
-// figures and objectives of a row, and its services beside them. Texts, tables, charts and exit codes ask here.
+// Results as one table of designs × sweep points × metrics. A run is one row, a comparison has a row per design, and a
+// sweep a row per point. A stack has the metrics and objectives of a row, plus its services. Texts, tables, charts and
+// exit codes all use these rows.
 
 import { minBy, unique } from "../kernel/collections.js";
 import type { Verdict } from "../objectives/results.js";
@@ -7,10 +8,10 @@ import type { Comparison } from "./comparison.js";
 import type { Estimate, Result } from "./result.js";
 import type { Place, Sweep } from "./sweep.js";
 
-/** The figures of a design at a place, which is empty where nothing is varied. */
+/** The result of one design at one sweep point. `at` is empty if nothing is varied. */
 export type Row = Result & { readonly name: string; readonly at: Place };
 
-/** Places where no such cluster can be have no row. */
+/** Converts a run, comparison or sweep to named rows. Sweep points with an invalid cluster are skipped. */
 export function rowsOf(answer: Result | Pick<Comparison, "results"> | Sweep): Row[] {
   if ("points" in answer)
     return answer.points.flatMap(({ at, result }) => (result ? [{ ...result, at, name: placeText(at) }] : []));
@@ -19,7 +20,7 @@ export function rowsOf(answer: Result | Pick<Comparison, "results"> | Sweep): Ro
   return results.map((result) => ({ ...result, at: {}, name: name(result) }));
 }
 
-/** Designs are called in the first of these ways that tells them apart. */
+/** Designs are named by the first of these schemes that distinguishes them. */
 const NAMES: readonly ((result: Result) => string)[] = [
   ({ architecture }) => architecture,
   ({ scenario }) => scenario,
@@ -27,17 +28,20 @@ const NAMES: readonly ((result: Result) => string)[] = [
   ({ architecture, scenario, nodes }) => `${scenario} (${architecture}, ${nodes})`,
 ];
 
-/** A place in words: "nodes 4, repair 8h". */
+/** Formats the values at a sweep point: "nodes 4, repair 8h". */
 export const placeText = (at: Place): string =>
   Object.entries(at)
     .map(([name, value]) => `${name} ${value}`)
     .join(", ");
 
-/** What any of the rows says, each text once. */
+/** Collects the distinct texts that `select` returns for the rows. */
 export const ofAny = <Of>(rows: readonly Of[], says: (row: Of) => string | readonly string[]): string[] =>
   unique(rows.flatMap(says));
 
-/** The row that is down least, by its bound where no outage was seen, and the others whose intervals reach it. */
+/**
+ * Finds the row with the least downtime (by its upper bound if no outage was observed), and the rows whose confidence
+ * intervals overlap with it.
+ */
 export function leastDown<One extends Result>(rows: readonly One[]): { best: One; alike: One[] } {
   const size = (one: One) => downOf(one).mean ?? downOf(one).high;
   const best = minBy(rows, size);
@@ -46,19 +50,19 @@ export function leastDown<One extends Result>(rows: readonly One[]): { best: One
 
 export const downOf = ({ perService }: Result): Estimate => perService.downtimePerYear;
 
-/** Names of the objectives with a verdict. */
+/** Lists the names of the objectives that have the given verdict. */
 export const judged = ({ objectives }: Pick<Result, "objectives">, verdict: Verdict): string[] =>
   objectives.filter((one) => one.verdict === verdict).map(({ name }) => name);
 
-/** All objectives in a word; "none" where nothing is asked. */
+/** Returns the combined verdict of all objectives; "none" if there are none. */
 export const verdictOf = (answer: Pick<Result, "objectives">): Verdict | "none" =>
   (["missed", "undecided", "met"] as const).find((verdict) => judged(answer, verdict).length > 0) ?? "none";
 
-/** Is all met that is asked, if anything is? */
+/** Whether every stated objective is met. */
 export const willDo = (row: Pick<Result, "objectives">): boolean =>
   row.objectives.every(({ verdict }) => verdict === "met");
 
-/** Each warning once, with the rows that it concerns. */
+/** Lists each distinct warning with the rows that it applies to. */
 export function warningsOf(rows: readonly Row[]): (Row["warnings"][number] & { readonly of: readonly Row[] })[] {
   const concerned = new Map<string, { code: string; text: string; of: Row[] }>();
   for (const row of rows) {

@@ -33,7 +33,7 @@ const figures = z.object({
   simulatedWindows: number,
 });
 
-/** The `slo` key of a result. */
+/** The schema of the `slo` key of a result. */
 export const sloResultSchema = z
   .object({
     target: number.nullable().describe("Share of one; null if none was given."),
@@ -48,7 +48,7 @@ export const sloResultSchema = z
   })
   .describe("Whether one service of the model can keep an SLO. Present if the scenario has an `slo` key.");
 
-/** Whether a service can keep an SLO: its error budget, the chance of missing it, and what can be promised. */
+/** Whether a service can meet an SLO: its error budget, the probability of missing it, and what can be promised. */
 export interface SloResult extends Filled<typeof sloResultSchema> {}
-/** The figures of an SLO in one environment. */
+/** The metrics of an SLO in one environment. */
 export interface SloFigures extends Filled<typeof figures> {}

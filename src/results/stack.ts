@@ -5,7 +5,7 @@ import { resultSchema } from "./result.js";
 
 const same = resultSchema.shape;
 
-/** What is known of the outages of a service. */
+/** The outage metrics of a service. */
 const outages = {
   availability: estimate,
   unavailability: estimate,
@@ -39,7 +39,7 @@ const {
   ...others
 } = ofStack(FORMS);
 
-/** The answer of `run` and `solve` about a stack, as `--json` prints it; the keys are printed in this order. */
+/** The schema of the `--json` output of `run` and `solve` for a stack. Keys are printed in this order. */
 export const stackSchema = z
   .object({
     formatVersion: same.formatVersion,
@@ -52,7 +52,7 @@ export const stackSchema = z
       .describe("combined: some services are simulated, and all put together exactly; crude, accelerated: all in one."),
     replications: number.describe("Of the whole, in which single outages were seen."),
     simulatedYears: number,
-    // All figures of the list, in the order in which they were first released.
+    // All registered metrics, in the order in which they were first released.
     availability,
     nines,
     unavailability,
@@ -96,7 +96,7 @@ export const stackSchema = z
     "Services that depend on one another, figures end to end: times in seconds, rates a year of 8 766 h, shares of one.",
   );
 
-/** The answer of `run` and `solve` about a stack; `hasim schema stack` says what each key means. */
+/** The result of `run` and `solve` for a stack. `hasim schema stack` documents each key. */
 export interface StackResult extends Filled<typeof stackSchema> {}
 export type SinglePoint = StackResult["singlePoints"][number];
 export interface ServiceResult extends Filled<typeof service> {}

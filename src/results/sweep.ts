@@ -2,7 +2,7 @@ import { z } from "zod";
 import { type Filled, text } from "../kernel/statistics/schemas.js";
 import { resultSchema } from "./result.js";
 
-/** The answer of `sweep`, as `--json` prints it. */
+/** The schema of the `--json` output of `hasim sweep`. */
 export const sweepSchema = z.object({
   formatVersion: z.literal("1.0"),
   vary: z.array(z.object({ name: text, values: z.array(text).describe("As they were written.") })),
@@ -17,10 +17,10 @@ export const sweepSchema = z.object({
     .describe("Every combination, the last that is varied changing fastest."),
 });
 
-/** The answer of `sweep`; `hasim schema sweep` says what each key means. */
+/** The result of `hasim sweep`. `hasim schema sweep` documents each key. */
 export interface Sweep extends Omit<Filled<typeof sweepSchema>, "formatVersion"> {}
-/** What is varied: the name people gave it, and its values as they were written. */
+/** A swept parameter: its name and its values, both as the user wrote them. */
 export type Varied = Sweep["vary"][number];
 export type SweepPoint = Sweep["points"][number];
-/** One value of each that is varied, by name. */
+/** The value of each swept parameter at one point, by name. */
 export type Place = SweepPoint["at"];

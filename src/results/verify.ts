@@ -15,7 +15,7 @@ const check = z.object({
   why: text,
 });
 
-/** The answer of `verify`, as `--json` prints it. */
+/** The schema of the `--json` output of `hasim verify`. */
 export const verifySchema = z.object({
   formatVersion: z.literal("1.0"),
   files: z.array(
@@ -26,5 +26,5 @@ export const verifySchema = z.object({
   ),
 });
 
-/** One expected figure held against one reading. */
+/** The comparison of one expected metric with the result of one solver. */
 export interface Check extends Filled<typeof check> {}

@@ -11,27 +11,30 @@ import { Forcing, hasHazard, PUSH, type Push } from "./forcing.js";
 import { lengthBiased } from "./lengthBiased.js";
 import { Tally } from "./tally.js";
 
-/** How the accelerated reading goes about it; none of it changes what is estimated. */
+/** Tuning parameters of rare-event simulation. They affect the variance, not what is estimated. */
 export interface Effort extends Push {
-  /** Branches for each excursion of the trunk. */
+  /** Number of branches split off for each excursion of the trunk. */
   readonly branches: number;
 }
 
 export const EFFORT: Effort = { ...PUSH, branches: 2 };
 
-/** A clock with less than this share of the average rate is rare: the trunk would hardly see what it begins. */
+/**
+ * A clock is rare if its rate is below this fraction of the average; the trunk would hardly ever see the excursions it
+ * starts.
+ */
 const RARE = 0.25;
 
 const BEFORE_SECOND: Share = { from: 0, to: 2, factor: 1 };
 const NOTHING: Share = { from: 0, to: 0, factor: 0 };
 
-/** How much of the downtime rests on how few terms of the sum. */
+/** Statistics of the terms that sum to the downtime estimate, which show whether it rests on too few of them. */
 export class Terms {
   count = 0;
   sum = 0;
   squares = 0;
   largest = 0;
-  /** Where there is one, terms are written on it too, to be added up by another. */
+  /** If set, terms are also appended here, so that another thread can add them up. */
   tape: number[] | null = null;
 
   add(x: number): void {
@@ -43,31 +46,35 @@ export class Terms {
     if (x > this.largest) this.largest = x;
   }
 
-  /** (Σx)²/Σx²; 0 without terms. */
+  /** The effective number of terms, (Σx)²/Σx²; 0 without terms. */
   get effective(): number {
     return this.squares > 0 ? (this.sum / this.squares) * this.sum : 0;
   }
 }
 
 /**
- * The accelerated reading. The trunk is an ordinary simulation. Whenever a fault strikes while all is well, an excursion
- * begins; what of it is over before a second clock strikes, or a choice goes a rare way (a takeover that does not work), is
- * counted on the trunk, as it is frequent. What comes after is rare and is measured on branches: copies of the excursion from its
- * first fault on, pushed towards further faults and rare ways and weighted by their likelihood ratio. So a row has the columns of `Watch`, and rare and frequent downtime one interval.
+ * Rare-event simulation by splitting and importance sampling. The trunk is an ordinary simulation, in which a fault in
+ * a healthy state starts an excursion. The part of an excursion before a second fault or a rare outcome of a choice
+ * (such as a failed failover) is frequent, and is measured on the trunk. What follows is rare, and is measured on
+ * branches: copies of the excursion from its first fault on, biased toward further faults and rare outcomes and
+ * weighted by their likelihood ratio. Rows have the same columns as those of `MonteCarloRunner`, and rare and frequent
+ * downtime share one confidence interval.
  *
- * Excursions that a rare clock begins (a common cause) are taken off the trunk: in each stretch in which all is well,
- * a branch begins with such a strike at a time drawn by its hazard, weighted by the hazard of the stretch (Campbell's
- * formula). Excursions count whole when they begin in the long run.
- * Source: Nicola, Shahabuddin, Heidelberger, Glynn, FTCS-23, 1993, with hazards in place of rates.
+ * Excursions started by a rare clock (a common cause) are not counted on the trunk. Instead, each healthy stretch gets
+ * a branch that starts with such a fault at a time drawn by its hazard, weighted by the stretch's cumulative hazard
+ * (Campbell's formula). An excursion counts in full if it starts in the observation period. Source: Nicola,
+ * Shahabuddin, Heidelberger, Glynn, FTCS-23, 1993, with hazards in place of rates.
  */
 export class Acceleration {
   readonly terms = new Terms();
-  /** Excursions that did not come back within the limit: a reason to refuse. */
+  /**
+   * Number of excursions that did not return to a healthy state within the limit, which is a reason to reject the run.
+   */
   lost = 0;
   excursions = 0;
-  /** Those of them that had an outage on the trunk, which nothing biases: a check on the weights. */
+  /** Number of excursions with an outage on the unbiased trunk, which serves as a check on the weights. */
   outages = 0;
-  /** Mean of the rarest clock that cannot be drawn more often, in seconds; 0 = there is none. */
+  /** Mean in seconds of the rarest clock that cannot be biased; 0 if there is none. */
   readonly seldomest: number;
 
   private readonly what: Observation;
@@ -83,7 +90,7 @@ export class Acceleration {
   private readonly rareHazard: Float64Array;
   private readonly again: Share;
 
-  /** `reach` is the mean length of an excursion in seconds, roughly. */
+  /** `reach` is the approximate mean length of an excursion, in seconds. */
   constructor(model: Model, master: Int32Array, what: Observation, reach: number, effort: Effort = EFFORT) {
     this.what = what;
     this.effort = effort;
@@ -107,7 +114,7 @@ export class Acceleration {
     this.rareHazard = new Float64Array(this.trunk.law.length);
   }
 
-  /** The row of one replication. */
+  /** Runs one replication and returns its row. */
   replicate(replication: number): Float64Array {
     const { trunk, branch, tally, what } = this;
     const start = longRunFrom(what, replication);
@@ -149,7 +156,7 @@ export class Acceleration {
     if (!untilGood(trunk)) this.lost++;
   }
 
-  /** Clocks with a memory start as if they had been running for long, which shortens the warm-up. */
+  /** Starts a clock that has memory at its stationary age, which shortens the warm-up. */
   private grownUp(id: number): void {
     const { trunk } = this;
     const law = trunk.law[id]!;
@@ -166,7 +173,7 @@ export class Acceleration {
     this.terms.add(this.downSeconds - before);
   }
 
-  /** A branch that begins with a strike of clock `first` at a time when all is well on the trunk. */
+  /** Runs a branch that starts with clock `first` firing at a time when the trunk is healthy. */
   private setOut(first: number, at: number, share: Share): void {
     const before = this.downSeconds;
     this.branch.enter(this.trunk, at);
@@ -175,7 +182,7 @@ export class Acceleration {
     this.terms.add(this.downSeconds - before);
   }
 
-  /** A branch for the rare clocks, in a stretch of the trunk in which all is well. */
+  /** Runs one branch for the rare clocks, in a healthy stretch of the trunk. */
   private rareBegin(from: number, to: number, end: number): void {
     const { trunk, isRare, rareHazard, branchStream } = this;
     let total = 0;
@@ -205,7 +212,7 @@ export class Acceleration {
     this.setOut(chosen, at, { from: 0, to: Number.POSITIVE_INFINITY, factor: rareHazard[chosen]! / chance });
   }
 
-  /** When a clock strikes that is known to strike between two times, drawn by its hazard. */
+  /** Draws the time at which a clock fires, by its hazard, given that it fires between two times. */
   private strikeTime(id: number, from: number, to: number): number {
     const { trunk } = this;
     const law = trunk.law[id]!;
@@ -219,11 +226,11 @@ export class Acceleration {
   }
 }
 
-/** The clocks and crowds of clocks that run. */
+/** Returns the running clocks, including merged ones. */
 const clocksOf = ({ running, runs, isClock }: Course): number[] =>
   [...running.subarray(0, runs)].filter((id) => isClock[id] === 1);
 
-/** How often a clock strikes, on average over all of them. */
+/** Returns the mean firing rate over all running clocks. */
 function averageRate(course: Course): number {
   const clocks = clocksOf(course);
   const many = clocks.reduce((sum, id) => sum + course.many(id), 0);

@@ -6,51 +6,55 @@ import type { Model } from "../../kernel/model.js";
 import { Streams } from "../../kernel/random/streams.js";
 import { Simulation } from "../simulation/simulation.js";
 
-/** A clock with an exponential life that strikes seldom, and what it strikes is down until the clock runs again. */
+/** An exponential failure clock that rarely fires. What it hits stays down until the clock runs again. */
 export interface Strike {
   readonly activity: number;
   readonly subject: number;
-  /** Mean life in seconds. */
+  /** Mean time to failure in seconds. */
   readonly life: number;
 }
 
-/** How long it is looked at. Seconds. */
+/** The time scales of an episode, in seconds. */
 export interface Span {
-  /** After the last thing that was struck is back, until it is forgotten. */
+  /** Time from the recovery of the last affected element until the fault has no further effect. */
   readonly forget: number;
-  /** How long what is struck is down, about: meanwhile the others are struck more often, and weighted. */
+  /** Approximate duration of the outage, during which the other clocks are sped up and the path is reweighted. */
   readonly outage: number;
 }
 
-/** A copy that was followed. */
+/** The outcome of following one copy of the simulation from an injected fault. */
 export interface Followed {
-  /** Its length in seconds, and of each level how long it lasted and how often it rose, all weighted. */
+  /**
+   * The episode's length in seconds, and each reward's time integral and total increase, all weighted by the likelihood
+   * ratio.
+   */
   readonly seconds: number;
   readonly levels: Float64Array;
   readonly rises: Float64Array;
-  /** Its activities, and those of the trunk since the copy before. */
+  /** Number of events in the episode, plus those of the trunk since the previous episode. */
   readonly events: number;
 }
 
-/** Strikes a second while nothing is down. */
+/** Returns the total rate per second of the rare faults while nothing is down. */
 export const rateOf = (strikes: readonly Strike[]): number => strikes.reduce((sum, { life }) => sum + 1 / life, 0);
 
-/** From one moment that is looked at to the next, as a share of the mean time between strikes. */
+/** Time between sampling points on the trunk, as a fraction of the mean time between rare faults. */
 const PAUSE = 0.05;
-/** Further strikes for each outage, about, in those looked at that are pushed towards them. */
+/** Approximate number of further faults per outage in the biased copies. */
 const PUSH = 0.5;
 
 /**
- * What follows when something strikes that is rare and takes much: from the strike until all of it is forgotten. An ordinary simulation
- * goes on by itself; from each of many moments at which nothing rare is on its way a copy is struck, and followed. A Poisson process
- * strikes a world as it is at any time, so the copies are a fair sample of what strikes meet.
+ * Samples the aftermath of a rare, high-impact fault, from the fault until its effects have died out. An ordinary
+ * simulation runs as a trunk. At many points where no rare fault is in progress, a copy is hit by one and followed.
+ * Poisson arrivals see time averages (PASTA), so the copies are an unbiased sample of the states that such faults hit.
  *
- * That a second one strikes meanwhile is rarer still, and may be most of the downtime. So in half of the copies the other clocks run
- * faster while something is down. A moment is weighted by the likelihood of the way to it as it is, over its likelihood in both kinds of
- * copies together (the balance heuristic), which is never above two.
+ * A second fault during the first is rarer still, but may account for most of the downtime. So in half of the copies
+ * the other clocks run faster while something is down. Each moment is weighted by the path's true likelihood over its
+ * likelihood under the mixture of both kinds of copies (the balance heuristic of multiple importance sampling), which
+ * is at most 2.
  */
 export class Aftermath {
-  /** Of the copy that is being followed. */
+  /** Accumulators for the current episode. */
   private seconds = 0;
   private readonly levels: Float64Array;
   private readonly rises: Float64Array;
@@ -59,18 +63,18 @@ export class Aftermath {
   private readonly trunk: Simulation;
   private readonly copy: Simulation;
   private readonly streams: Streams;
-  /** How much faster the clocks run in a copy that is pushed. */
+  /** The factor by which the clocks are sped up in a biased copy. */
   private readonly push: number;
   private readonly lives: readonly Law[];
-  /** The levels of the copy as they are. */
+  /** The copy's current reward values. */
   private readonly now: Float64Array;
   private readonly before: Float64Array;
-  /** Of each rare clock: does it run? */
+  /** Whether each rare clock is running. */
   private readonly runs: boolean[];
-  /** The last moment of the trunk that was looked at, and when something rare was last down on it. */
+  /** The latest sampling point on the trunk, and the last time that a rare fault was in progress there. */
   private at = 0;
   private calmSince = 0;
-  /** The copy whose moment that is. */
+  /** Index of the episode that belongs to the latest sampling point. */
   private reached = Number.POSITIVE_INFINITY;
 
   constructor(
@@ -92,14 +96,17 @@ export class Aftermath {
     this.copy = new Simulation(model, master);
   }
 
-  /** Follows the copy of a number from 0 on, which depends on no other. In rising order the trunk is simulated only once. */
+  /**
+   * Samples the episode with the given index, counted from 0. The result does not depend on which others were sampled;
+   * in ascending order the trunk is simulated only once.
+   */
   followed(number: number): Followed {
     const { trunk, copy } = this;
     if (number <= this.reached) this.begin();
     while (this.reached < number - 1) this.reachNext();
     const before = trunk.events;
     this.reachNext();
-    // Other draws than those of the trunk, or copies set out soon after one another would meet the same.
+    // Use other random numbers than the trunk's; otherwise copies taken close together would see the same events.
     copy.restore(trunk.snapshot(1 + number));
     this.streams.replication(number);
     this.strike();
@@ -125,7 +132,7 @@ export class Aftermath {
     this.reached++;
   }
 
-  /** To the next moment that may be looked at. */
+  /** Advances the trunk to the next potential sampling point. */
   private goOn(): void {
     const { trunk } = this;
     this.at += PAUSE / this.rate;
@@ -141,7 +148,7 @@ export class Aftermath {
     return this.strikes.some(({ activity, subject }) => !this.trunk.isPending(activity, subject));
   }
 
-  /** One of the rare clocks strikes, each as often as its rate says; how long the others have left is drawn anew. */
+  /** Fires one of the rare clocks, chosen in proportion to its rate, and redraws the remaining time of the others. */
   private strike(): void {
     const { strikes, copy, lives } = this;
     let left = this.streams.of(0).uniform() * this.rate;
@@ -160,7 +167,10 @@ export class Aftermath {
     this.look();
   }
 
-  /** Notes which of the rare clocks run in the copy. @returns how many have struck since the last look. */
+  /**
+   * Records which rare clocks are running in the copy.
+   * @returns how many have fired since the last call.
+   */
   private look(): number {
     const { strikes, runs, copy } = this;
     let struck = 0;
@@ -172,13 +182,16 @@ export class Aftermath {
     return struck;
   }
 
-  /** Until all is forgotten; while something is down the rare clocks run `faster`. */
+  /**
+   * Follows the copy until the fault's effects have died out. While something is down, the rare clocks run faster by
+   * `speedup`.
+   */
   private follow(faster: number): void {
     const { copy, span } = this;
     this.seconds = 0;
     this.levels.fill(0);
     this.rises.fill(0);
-    // The likelihood of the way so far in a pushed copy over that in one that is not.
+    // The likelihood of the path so far under biased sampling, divided by that under unbiased sampling.
     let ratio = 1;
     let end = Number.POSITIVE_INFINITY;
     this.turn(1);
@@ -199,7 +212,7 @@ export class Aftermath {
     }
   }
 
-  /** Rate of the rare clocks that run: all of it exactly while nothing is down. */
+  /** Returns the total rate of the running rare clocks. It equals the full rate exactly when nothing is down. */
   private running(): number {
     let rate = 0;
     for (let s = 0; s < this.strikes.length; s++) if (this.runs[s]) rate += 1 / this.strikes[s]!.life;
@@ -218,7 +231,7 @@ export class Aftermath {
     for (let l = 0; l < now.length; l++) levels[l]! += weight * seconds * now[l]!;
   }
 
-  /** The levels turn to what they are now. */
+  /** Re-measures the rewards and adds their increases. */
   private turn(weight: number): void {
     const { before, now, rises } = this;
     before.set(now);

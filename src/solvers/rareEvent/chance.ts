@@ -2,19 +2,19 @@ import type { Law } from "../../kernel/distributions/law.js";
 import type { Stream } from "../../kernel/random/stream.js";
 import { branchAt } from "../simulation/branchAt.js";
 
-/** How a course draws what nobody decides. */
+/** How a sample path draws its random values: unbiased, or with importance sampling. */
 export interface Chance {
-  /** Seconds that an activity other than a clock lasts. */
+  /** Draws the duration in seconds of an activity that is not a failure clock. */
   delay(law: Law): number;
-  /** Life left of clock `id`, in seconds at speed 1, given its age. */
+  /** Draws the residual life of clock `id` given its age, in seconds at speed 1. */
   life(id: number, law: Law, age: number): number;
-  /** Which way of a choice with these weights is taken, of which some are rare: together they have the probability `rare`. */
+  /** Draws the outcome of a choice that has rare outcomes, whose total probability is `rare`. */
   branch(weights: readonly number[], rare: number): number;
   /** Uniform on (0, 1). */
   uniform(): number;
 }
 
-/** Everything as its law says. */
+/** Returns a strategy that samples everything from its true distribution. */
 export function naturally(stream: Stream): Chance {
   return {
     delay: (law) => law.sample(stream),
@@ -24,12 +24,15 @@ export function naturally(stream: Stream): Chance {
   };
 }
 
-/** A way of a choice that is less probable is rare: what comes of it would hardly be seen. */
+/** An outcome of a choice is rare if it is less probable than this; its consequences would hardly be observed. */
 const RARE = 0.1;
 
 export const isRareWay = (weight: number): boolean => weight > 0 && weight < RARE;
 
-/** The probability of the rare ways of a choice together; 0 where there are none, or nothing but many of them. */
+/**
+ * Returns the total probability of a choice's rare outcomes; 0 if there are none, or if together they make up half or
+ * more.
+ */
 export function rareShare(weights: readonly number[]): number {
   let sum = 0;
   for (const weight of weights) if (isRareWay(weight)) sum += weight;

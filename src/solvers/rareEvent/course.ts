@@ -10,44 +10,48 @@ import { Crowds } from "./crowds.js";
 const IMMEDIATE_LIMIT = 100_000;
 
 /**
- * A course of events from a given world on, of which copies can be set out at any moment. Clocks know their age, not when
- * they will strike: what is left is drawn anew, given the age, when a copy is made or their speed changes, which
- * the laws allow. The next one is found by looking at all that run; clocks that are alike and have no memory run as one
- * (`Crowds`), and so there are few in a cluster of thousands of nodes as well.
+ * A sample path from a given world, which can be split into copies at any moment. Clocks store their age rather than
+ * their firing time: the residual life is redrawn, conditional on the age, when a copy is made or the speed changes.
+ * The next event is found by scanning all running activities. Identical exponential clocks are merged into one
+ * (`MergedExponentialClocks`), so there are few even in a cluster of thousands of nodes.
  */
 export class Course<W extends World = World> implements Declare {
   readonly model: Model<W>;
   readonly world: W;
   readonly levels: Float64Array;
   now = 0;
-  /** When the activity found by `lookAhead` is due. */
+  /** The due time of the activity found by `findNext`. */
   due = Number.POSITIVE_INFINITY;
   events = 0;
-  /** Choices that went a rare way. */
+  /** Number of choices that had a rare outcome. */
   surprises = 0;
   chance: Chance;
   listener: Listener = { heard() {} };
 
   /**
-   * Of each activity, and behind them of each crowd: is it a clock, its law, age of a clock (life left of another) at `since`,
-   * speed, when it is due; NaN = not drawn yet.
+   * Parallel arrays over the activities, followed by the merged groups: whether it is a failure clock, its
+   * distribution, its age at `since` (for other activities, the time left), its speed, and its due time (NaN if not
+   * drawn yet).
    */
   readonly isClock: Uint8Array;
   readonly law: Law[];
-  /** The mean of that law: laws are of many shapes, and slow to ask. */
+  /** The mean of each distribution, cached because reading it from objects of many shapes is slow. */
   readonly mean: Float64Array;
   readonly age: Float64Array;
   readonly speed: Float64Array;
   readonly dueAt: Float64Array;
-  /** The timed activities and crowds that are pending, in no order: running[0 … runs − 1]; `timers` of them are no clocks. */
+  /**
+   * The pending timed activities and merged groups, unordered, in `running[0 … runningCount − 1]`. `timerCount` of them
+   * are not failure clocks.
+   */
   readonly running: Int32Array;
   runs = 0;
   timers = 0;
-  /** Grows whenever a clock starts, strikes, is cancelled or changes its speed. */
+  /** Incremented whenever a clock starts, fires, is canceled or changes speed. */
   clockChanges = 0;
 
   private readonly crowds: Crowds;
-  /** The number of the first crowd: that of activities. */
+  /** The id of the first merged group, which equals the number of activities. */
   private readonly firstCrowd: number;
   private readonly since: Float64Array;
   private readonly place: Int32Array;
@@ -73,7 +77,7 @@ export class Course<W extends World = World> implements Declare {
     const isClock = (kind: number) => model.activities[kind]!.clock === true;
     const endOf = (kind: number) => firstOf[kind + 1] ?? activities;
     const clocks = [...firstOf.keys()].filter(isClock);
-    // A crowd has a member at least.
+    // There are at most as many merged groups as clocks, since each has a member.
     const size = clocks.reduce((sum, kind) => sum + endOf(kind) - firstOf[kind]!, activities);
     this.isClock = new Uint8Array(size).fill(1, activities);
     for (const kind of clocks) this.isClock.fill(1, firstOf[kind], endOf(kind));
@@ -89,7 +93,7 @@ export class Course<W extends World = World> implements Declare {
     this.running = new Int32Array(size);
   }
 
-  /** Makes everything new. */
+  /** Resets the path to a new world. */
   reset(): void {
     this.clear(0);
     this.crowds.clear();
@@ -99,7 +103,9 @@ export class Course<W extends World = World> implements Declare {
     this.model.measure(this.world, this.levels);
   }
 
-  /** Becomes a copy of another course in which only clocks run, as it is at time `at`; no clock is due before it is drawn. */
+  /**
+   * Copies the state at time `at` of another path in which only failure clocks run. No clock is due until it is drawn.
+   */
   enter(other: Course<W>, at: number): void {
     this.clear(at);
     this.world.cells.set(other.world.cells);
@@ -116,12 +122,12 @@ export class Course<W extends World = World> implements Declare {
     }
   }
 
-  /** Only clocks run and every service is served: nothing is left of any fault. */
+  /** True if only failure clocks run and every service is up, so that no fault has any remaining effect. */
   get allGood(): boolean {
     return this.timers === 0 && this.levels[DOWN] === 0 && this.levels[SERVICE_DOWN] === 0;
   }
 
-  /** Finds the activity that is due first; −1 when none is. */
+  /** Returns the activity that is due first, or −1 if there is none. */
   lookAhead(): number {
     const { running, dueAt, stamp, runs } = this;
     let next = -1;
@@ -139,7 +145,7 @@ export class Course<W extends World = World> implements Declare {
     return next;
   }
 
-  /** Lets a pending activity happen now, or one of a crowd, and every immediate one that follows. */
+  /** Fires a pending activity, or a random member of a merged group, and then all resulting immediate activities. */
   happen(next: number): void {
     const { firstCrowd } = this;
     const id = next < firstCrowd ? next : this.crowds.pick(next - firstCrowd, this.chance.uniform());
@@ -149,33 +155,38 @@ export class Course<W extends World = World> implements Declare {
     this.model.measure(this.world, this.levels);
   }
 
-  /** How many activities one that runs stands for: more than one for a crowd. */
+  /** Returns the number of activities that a running entry represents; more than one for a merged group. */
   many(id: number): number {
     return id < this.firstCrowd ? 1 : this.crowds.counts[id - this.firstCrowd]!;
   }
 
-  /** Is this one, which is no clock, done at once and by itself, as detection is? Then something else follows. */
+  /**
+   * Returns whether a non-clock activity is an automatic reaction such as detection, which other activities will
+   * follow.
+   */
   isReaction(id: number): boolean {
     return this.model.activities[this.kindOf[id]!]!.reaction === true;
   }
 
-  /** The age of a clock at a time, not before its last change. */
+  /** Returns a clock's age at a time no earlier than its last change. */
   ageAt(id: number, time: number): number {
     return this.age[id]! + (time - this.since[id]!) * this.speed[id]!;
   }
 
-  /** The cumulative hazard of a clock at a time. That of a crowd is known without a call of its law. */
+  /**
+   * Returns a clock's cumulative hazard at a time. For a merged group it is computed without calling the distribution.
+   */
   hazardAt(id: number, time: number): number {
     const age = this.ageAt(id, time);
     return id < this.firstCrowd ? +this.law[id]!.cumulativeHazard(age) : age / this.mean[id]!;
   }
 
-  /** Is it a crowd that may strike? */
+  /** Returns whether the id is a merged group that can fire. */
   isLiveCrowd(id: number): boolean {
     return id >= this.firstCrowd && this.mean[id]! < Number.POSITIVE_INFINITY;
   }
 
-  /** Draws what is left of a clock. */
+  /** Redraws a clock's residual life. */
   redraw(id: number): void {
     this.age[id] = this.ageAt(id, this.now);
     this.since[id] = this.now;
@@ -256,7 +267,7 @@ export class Course<W extends World = World> implements Declare {
     if (this.immediates.length > 0) this.immediates.length = 0;
   }
 
-  /** An activity is no longer pending, if it was. */
+  /** Removes an activity if it is pending. */
   private drop(id: number): void {
     if (this.place[id]! >= 0) this.remove(id);
     else if (this.isInCrowd(id)) this.turn(this.crowds.leave(id));
@@ -266,7 +277,7 @@ export class Course<W extends World = World> implements Declare {
     return this.isClock[id] === 1 && this.crowds.of[id]! >= 0;
   }
 
-  /** One of a crowd ages at another speed from now on. */
+  /** Moves a merged clock to the group for its new speed. */
   private changeCrowd(id: number, speed: number): void {
     const { crowds } = this;
     const crowd = crowds.of[id]!;
@@ -276,7 +287,7 @@ export class Course<W extends World = World> implements Declare {
     this.turn(crowds.join(id, law, speed));
   }
 
-  /** A crowd has grown or shrunk. */
+  /** Updates a merged group's entry after it has gained or lost a member. */
   private turn(crowd: number): void {
     const id = this.firstCrowd + crowd;
     const { laws, speeds, counts } = this.crowds;

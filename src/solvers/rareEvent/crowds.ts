@@ -1,39 +1,40 @@
 import type { Law } from "../../kernel/distributions/law.js";
 import { withRoom } from "../../kernel/portable.js";
 
-/** Room for members that is made at first. */
+/** Initial capacity of a group's member list. */
 const FEW = 8;
-/** So many are copied one by one sooner than a view of them is made. */
+/** Up to this many elements, copying in a loop is faster than creating a view. */
 const BY_HAND = 64;
 
 /**
- * Clocks without a memory that follow one law at one speed. Which of them strikes next matters only when one does: until then they are
- * one clock that ages as fast as all together, as Poisson processes add up to one. So thousands of nodes cost no more than a few.
+ * Groups of exponential clocks with the same distribution and speed. By superposition of Poisson processes, a group
+ * acts as one clock with the sum of the rates, and the member is chosen only when it fires. So thousands of nodes cost
+ * no more than a few.
  */
 export class Crowds {
-  /** Of each crowd: the law, the speed of a member, and how many there are. A crowd that nobody is left in makes room for another. */
+  /** For each group: the distribution, a member's speed, and the member count. An empty group's slot is reused. */
   readonly laws: Law[] = [];
   readonly speeds: number[] = [];
   readonly counts: number[] = [];
-  /** Of each clock the crowd it is in; −1 = none. */
+  /** The group of each clock; −1 for none. */
   readonly of: Int32Array;
   private readonly members: Int32Array[] = [];
-  /** Of each clock its place among the members. */
+  /** The index of each clock in its group's member list. */
   private readonly place: Int32Array;
 
-  /** Clocks have numbers below `clocks`. */
+  /** Clock ids must be below `clocks`. */
   constructor(clocks: number) {
     this.of = new Int32Array(clocks).fill(-1);
     this.place = new Int32Array(clocks);
   }
 
-  /** Nobody is in any crowd. */
+  /** Empties all groups. */
   clear(): void {
     this.of.fill(-1);
     this.counts.fill(0);
   }
 
-  /** Becomes the same crowds as others. */
+  /** Copies the groups of another instance. */
   copy(other: Crowds): void {
     this.of.set(other.of);
     this.place.set(other.place);
@@ -52,7 +53,10 @@ export class Crowds {
     }
   }
 
-  /** A clock that is in no crowd joins its like. @returns the crowd. */
+  /**
+   * Adds an ungrouped clock to the group for its distribution and speed.
+   * @returns the group.
+   */
   join(clock: number, law: Law, speed: number): number {
     const crowd = this.crowdOf(law, speed);
     const place = this.counts[crowd]!++;
@@ -63,7 +67,10 @@ export class Crowds {
     return crowd;
   }
 
-  /** A clock leaves its crowd. @returns the crowd. */
+  /**
+   * Removes a clock from its group.
+   * @returns the group.
+   */
   leave(clock: number): number {
     const crowd = this.of[clock]!;
     const members = this.members[crowd]!;
@@ -75,7 +82,7 @@ export class Crowds {
     return crowd;
   }
 
-  /** One of a crowd, each as likely as any other, by a number that is uniform on (0, 1). */
+  /** Picks a member of a group with equal probability, using a number that is uniform on (0, 1). */
   pick(crowd: number, uniform: number): number {
     return this.members[crowd]![Math.floor(uniform * this.counts[crowd]!)]!;
   }

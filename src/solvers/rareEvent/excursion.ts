@@ -3,25 +3,27 @@ import type { Course } from "./course.js";
 import type { Forcing } from "./forcing.js";
 import type { Tally } from "./tally.js";
 
-/** What of an excursion counts, and how much. */
+/** Which part of an excursion is counted, and with what weight. */
 export interface Share {
-  /** Strikes after which counting begins, and ends: of clocks, the first fault being strike 1, and of choices that go a rare way. */
+  /**
+   * The fault counts at which counting starts and stops. Clock firings and rare outcomes of choices both count as
+   * faults; the first fault is 1.
+   */
   readonly from: number;
   readonly to: number;
-  /** Factor on everything counted. */
+  /** Weight applied to everything counted. */
   readonly factor: number;
 }
 
-/** Activities after which an excursion that does not come back is given up. */
+/** Number of events after which an excursion that has not returned is abandoned. */
 const FOLLOW_LIMIT = 100_000;
-/** Forced strikes after which a branch is left to itself. */
+/** Number of faults after which a branch is no longer biased. */
 const MOST_FORCED = 16;
 
 /**
- * Follows an excursion: from the strike of clock `first`, in a world where all was well, until all is well again. Between
- * them, the trunk counts what is over before the second strike, and branches what is not: frequent what needs one rare thing, and
- * rare what needs two.
- * @returns false when it did not come back.
+ * Follows an excursion from the firing of clock `first` in a healthy world until the world is healthy again. The trunk
+ * counts the part before the second fault, which is frequent, and the branches count the rest, which is rare.
+ * @returns false if it did not return to a healthy state.
  */
 export function follow(course: Course, first: number, tally: Tally, share: Share, forcing: Forcing | null): boolean {
   const start = course.events;
@@ -53,7 +55,10 @@ export function follow(course: Course, first: number, tally: Tally, share: Share
 const weightOf = ({ factor }: Share, forcing: Forcing | null): number =>
   factor * (forcing === null ? 1 : forcing.weight);
 
-/** Lets a course go on until all is well. @returns false when that does not come within so many activities. */
+/**
+ * Advances a sample path until it is healthy.
+ * @returns false if that does not happen within `max` events.
+ */
 export function untilGood(course: Course, most = FOLLOW_LIMIT): boolean {
   const last = course.events + most;
   while (!course.allGood) {
@@ -65,7 +70,7 @@ export function untilGood(course: Course, most = FOLLOW_LIMIT): boolean {
   return true;
 }
 
-/** Pushes on towards another fault, and hardly any more once the outage that is counted has come and will last. */
+/** Keeps biasing toward another fault, but much less once the counted outage has begun and will last. */
 function push(course: Course, forcing: Forcing, strikes: number, from: number): void {
   if (strikes > MOST_FORCED) return forcing.stop();
   if (strikes >= from && course.levels[DOWN]! > 0) forcing.reached();

@@ -10,90 +10,117 @@ import { type Chance, isRareWay } from "./chance.js";
 import type { Course } from "./course.js";
 import { lengthBiased, type Sampler } from "./lengthBiased.js";
 
-/** How hard a branch is pushed towards further faults. Any values give unbiased results; they decide the spread. */
+/**
+ * How strongly a branch is biased toward further faults. All values give unbiased results; they affect only the
+ * variance.
+ */
 export interface Push {
-  /** Chance of a further fault before the next repair ends, where that takes long, in (0, 1). */
+  /** The probability, in (0, 1), of forcing another fault before the next repair ends, if that takes long. */
   readonly force: number;
-  /** Share of that chance which is spread evenly over the clocks; the rest is in proportion to their hazards. */
+  /**
+   * The fraction of that probability that is spread evenly over the clocks (balanced failure biasing). The rest is
+   * proportional to their hazards.
+   */
   readonly balance: number;
-  /** Multiplies every likelihood ratio per firing: 1. Other values are wrong, so that tests can see it noticed. */
+  /**
+   * A factor on the likelihood ratio of each forced fault. Only 1 is correct; tests use other values to check that the
+   * bias is detected.
+   */
   readonly misweight?: number;
 }
 
 export const PUSH: Push = { force: 0.9, balance: 0.5 };
 
-/** An activity counts as long, and its end as what to push towards, when its mean is at least the longest over this. */
+/**
+ * An activity counts as long, and so can end a forcing window, if its mean is at least the longest mean divided by
+ * this.
+ */
 const LONG = 16;
 
-/** What an outage may come of elsewhere than in the present window, as a share of a mean excursion: found by trying. */
+/**
+ * The time outside the current window in which an outage may also arise, as a fraction of the mean excursion. Tuned
+ * empirically.
+ */
 const ELSEWHERE = 0.3;
 
-/** How hard a branch is still pushed once it has the outage it was made for, next to before: what may follow is another cause, and small. */
+/**
+ * The relative strength of the bias once a branch has reached its outage. What may follow is a different, minor cause.
+ */
 const AFTERWARDS = 0.05;
 
-/** A clock that is due so often before the next repair ends, on average, needs no push. */
+/** A clock expected to fire at least this often before the next repair ends is not biased. */
 const FREQUENT = 0.5;
 
 /**
- * The chance of a branch: with the probability asked for, another fault comes before the next long repair ends, and long
- * repairs are drawn half from their law and half from its length-biased one; rare ways of choices, such as a takeover that does
- * not work, are taken more often. The weight is the likelihood ratio of what has happened so far. Timers that are short next to
- * an excursion are never touched.
+ * Importance sampling for branches, by forcing and balanced failure biasing. With a set probability another fault
+ * occurs before the next long repair ends; long repairs are drawn half from their distribution and half from its
+ * length-biased version; and rare outcomes of choices, such as a failed failover, are taken more often. The weight is
+ * the likelihood ratio of the path so far. Timers that are short compared with an excursion are never biased.
  *
- * A window that is short next to an excursion is pushed in less: a branch that comes through one without a fault, as nearly all
- * do, would else weigh ten times as much, and so would all that a takeover which then fails brings with it. That matters less the
- * more has failed.
+ * Windows that are short compared with an excursion are forced less. Otherwise a branch that passes one without a
+ * fault, as nearly all do, would weigh ten times as much, and so would every consequence of a failover that then fails.
+ * This matters less the more has already failed.
  *
- * A plan is made at an event and kept until a long repair ends or a clock changes, so it never looks ahead. With probability
- * b it lets clock j strike, chosen with pⱼ, at an age drawn by its own hazard within the window; else nothing strikes in
- * the window. With Hⱼ the hazard of clock j since the plan was made, Wⱼ over its window, H = ΣHⱼ, the ratio is
- * e^(−H)·Wⱼ/(b·pⱼ) when j strikes, the same for early and late, and e^(−H)/(1 − b·Σpⱼ·Hⱼ/Wⱼ) while nothing has.
+ * A plan is made at an event and kept until a long repair ends or a clock changes, so it never depends on the future.
+ * With probability b it fires clock j, chosen with probability pⱼ, at an age drawn by its own hazard within the window;
+ * otherwise nothing fires in the window. Let Hⱼ be clock j's hazard since the plan was made, Wⱼ its hazard over the
+ * window, and H = ΣHⱼ. The ratio is e^(−H)·Wⱼ/(b·pⱼ) when j fires, whether early or late, and e^(−H)/(1 − b·Σpⱼ·Hⱼ/Wⱼ)
+ * while nothing has fired.
+ *
  * Sources: forcing, E. E. Lewis, F. Böhm, Nuclear Engineering and Design 77, 1984; branches for the numerator, Nicola,
- * Shahabuddin, Heidelberger, Glynn, FTCS-23, 1993; balance, P. Shahabuddin, Management Science 40, 1994.
+ * Shahabuddin, Heidelberger, Glynn, FTCS-23, 1993; balancing, P. Shahabuddin, Management Science 40, 1994.
  */
 export class Forcing implements Chance {
   on = false;
-  /** When the plan ends; +Infinity where nothing is pushed. */
+  /** The time at which the plan ends; +Infinity if nothing is biased. */
   until = 0;
 
   private readonly course: Course;
   private readonly stream: Stream;
   private readonly reach: number;
   private readonly push: Push;
-  /** Strikes to be expected before the next repair ends from which on nothing is pushed. */
+  /** If at least this many faults are expected before the next repair ends, nothing is biased. */
   private readonly target: number;
-  /** The chance that the plan lets a clock strike. */
+  /** The probability that the plan fires a clock. */
   private force = 0;
-  /** Logarithm of the ratio: when the plan was made, and now. */
+  /** The log likelihood ratio when the plan was made, and now. */
   private logBefore = 0;
   private logRatio = 0;
-  /** The ratio when it was last asked for, and its logarithm. */
+  /** The most recently computed ratio and its logarithm, as a cache. */
   private ratio = 1;
   private logOfRatio = 0;
-  /** The clocks of the plan: how many, which, their hazards when it was made and over its window, their chances. */
+  /**
+   * The clocks in the plan: their number, ids, cumulative hazards at planning time, hazards over the window, and
+   * selection probabilities.
+   */
   private planned = 0;
   private readonly ids: Int32Array;
   private readonly hazard: Float64Array;
   private readonly ahead: Float64Array;
   private readonly chance: Float64Array;
-  /** The clock that strikes, as a place in the plan; −1 when none does. */
+  /** The index in the plan of the clock that will fire; −1 if none. */
   private striker = -1;
   private end = 0;
   private changes = -1;
-  /** Has the present event drawn a length-biased delay? One is enough: many at once (a common cause) would only add spread. */
+  /**
+   * Whether the current event has drawn a length-biased delay. One is enough; many at once, as after a common cause,
+   * would only add variance.
+   */
   private stretched = false;
-  /** How hard it is pushed now, from 0 to 1. */
+  /** The current strength of the bias, from 0 to 1. */
   private zeal = 1;
-  /** Choices with a rare way that the branch has met. */
+  /** Number of choices with a rare outcome that the branch has encountered. */
   private choices = 0;
-  /** The weights of the present one, once it is drawn whether it goes a rare way. */
+  /** The current choice's weights, conditional on whether its outcome is rare. */
   private readonly ways: number[] = [];
   private readonly longer: (law: Law) => Sampler | null = remembered((law) =>
     law.variance > 0 ? lengthBiased(law) : null,
   );
   private readonly hasHazard: (law: Law) => boolean = remembered(hasHazard);
 
-  /** `reach` is the mean length of an excursion in seconds: what to push towards while no long activity is pending. */
+  /**
+   * `reach` is the mean length of an excursion in seconds. It is the forcing window while no long activity is pending.
+   */
   constructor(course: Course, stream: Stream, reach: number, push: Push) {
     this.course = course;
     this.stream = stream;
@@ -107,7 +134,7 @@ export class Forcing implements Chance {
     this.chance = new Float64Array(size);
   }
 
-  /** The likelihood ratio of the branch up to now. */
+  /** The likelihood ratio of the branch so far. */
   get weight(): number {
     if (this.logRatio !== this.logOfRatio) {
       this.logOfRatio = this.logRatio;
@@ -116,7 +143,7 @@ export class Forcing implements Chance {
     return this.ratio;
   }
 
-  /** A new branch: the course stands just before its first fault. */
+  /** Starts a new branch. The path must be just before its first fault. */
   begin(): void {
     this.on = true;
     this.logBefore = 0;
@@ -145,8 +172,9 @@ export class Forcing implements Chance {
   }
 
   /**
-   * Samples a repair time with a heavy tail. The downtime of a second fault grows with the square of that time: the fault is likelier,
-   * and it waits longer. So 75% of the samples have the density x²·g(x)/E[X²], 10% are length-biased and 15% follow g.
+   * Samples a repair time with a heavy tail. The downtime from a second fault grows with the square of that time, since
+   * the fault is both more likely and waits longer. So 75% of the samples have the density x²·g(x)/E[X²], 10% are
+   * length-biased and 15% follow g.
    */
   private sampleHeavyTail(law: Lognormal): number {
     const shift = exp(law.sigma * law.sigma);
@@ -172,7 +200,10 @@ export class Forcing implements Chance {
     return Number.POSITIVE_INFINITY;
   }
 
-  /** The k-th choice of a branch goes a rare way with a probability of at least 1/2k, so that not every one that does not costs half. */
+  /**
+   * The k-th choice of a branch takes a rare outcome with probability at least 1/2k. A constant 1/2 would halve the
+   * surviving branches at every choice.
+   */
   branch(weights: readonly number[], rare: number): number {
     const { stream } = this;
     if (!this.on) return branchAt(stream.uniform(), weights);
@@ -190,7 +221,7 @@ export class Forcing implements Chance {
     return this.stream.uniform();
   }
 
-  /** Brings the ratio up to now, when activity `next` is about to happen (−1: none). */
+  /** Updates the likelihood ratio to the current time, just before activity `next` fires (−1 for none). */
   settle(next: number): void {
     this.stretched = false;
     if (this.planned === 0) return;
@@ -213,7 +244,10 @@ export class Forcing implements Chance {
         : -log1p(-force * Math.min(1, passed)));
   }
 
-  /** After an event, `strikes` into the excursion: plans anew where the next long activity ends at another time or a clock changed. */
+  /**
+   * Called after each event, `faults` faults into the excursion. Makes a new plan if the window's end has moved or a
+   * clock has changed.
+   */
   renew(strikes: number): void {
     const end = this.endOfWindow();
     const { course } = this;
@@ -224,14 +258,14 @@ export class Forcing implements Chance {
     this.plan(end < Number.POSITIVE_INFINITY ? end : course.now + this.reach, strikes);
   }
 
-  /** The outage that the branch was made for has come: once that will last, it is hardly pushed any more. */
+  /** Notes that the branch has reached its outage. Once the outage will last, the bias is mostly switched off. */
   reached(): void {
     if (this.zeal < 1 || !this.lasting()) return;
     this.zeal = AFTERWARDS;
     this.changes = -1;
   }
 
-  /** Is every pending timer long, and none a reaction? Then what is down stays down. */
+  /** Returns whether every pending timer is long and none is a reaction, in which case whatever is down stays down. */
   private lasting(): boolean {
     const { course } = this;
     const least = this.longest() / LONG;
@@ -242,7 +276,7 @@ export class Forcing implements Chance {
     return true;
   }
 
-  /** From here on everything follows its own law; the ratio stays. */
+  /** Stops biasing: from now on everything follows its true distribution, and the ratio stays fixed. */
   stop(): void {
     const { course } = this;
     this.on = false;
@@ -264,7 +298,7 @@ export class Forcing implements Chance {
     return longest;
   }
 
-  /** When the next of the long activities ends; +Infinity when none is pending. */
+  /** Returns the time at which the next long activity ends; +Infinity if none is pending. */
   private endOfWindow(): number {
     const { course } = this;
     const least = this.longest() / LONG;
@@ -308,13 +342,13 @@ export class Forcing implements Chance {
     const { balance } = this.push;
     const force = this.zeal * this.push.force;
     const window = until - course.now;
-    // Never less than strikes by itself, nearly: what is held back would weigh more than others.
+    // Never force with much less than the natural probability, since suppressed faults would get large weights.
     this.force = Math.max(total / (1 + total), (force * window) / (window + (ELSEWHERE * this.reach) / strikes));
     for (let k = 0; k < count; k++) chance[k] = balance / count + ((1 - balance) * ahead[k]!) / total;
     if (count > 0 && this.stream.uniform() < this.force) this.letStrike();
   }
 
-  /** A clock that strikes often enough as it is follows its own law until the next plan. */
+  /** Lets a clock that already fires often enough follow its true distribution until the next plan. */
   private leaveAlone(id: number): void {
     const { course } = this;
     const age = course.ageAt(id, course.now);
@@ -336,12 +370,16 @@ export class Forcing implements Chance {
 
 const favorsTail = (law: Law): law is Lognormal => (law as Lognormal).favorsTail === true;
 
-/** On a lattice, as of heartbeats, where each moment alone has so small a chance, the hazard that jumps by it is as good as a smooth one, to as many digits. */
+/**
+ * On a lattice this fine relative to the mean, as with heartbeats, each point has so little probability that the
+ * stepwise hazard equals a smooth one to that many digits.
+ */
 const SELDOM = 1e-4;
 
 /**
- * Does the law have a hazard that can be multiplied? Not where a value has a chance of its own, and not where life ends
- * for certain (uniform): the hazard grows past all bounds there, and so would the variance of the weights.
+ * Returns whether a distribution has a hazard rate that can be scaled. It has none if a single value has positive
+ * probability, or if its support is bounded (uniform): the hazard is then unbounded, and so would be the variance of
+ * the weights.
  */
 export function hasHazard(law: Law): boolean {
   switch (law.kind) {

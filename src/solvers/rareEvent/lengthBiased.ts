@@ -14,8 +14,9 @@ import type { Stream } from "../../kernel/random/stream.js";
 export type Sampler = (stream: Stream) => number;
 
 /**
- * Draws from the length-biased law, whose density is x·g(x)/mean: the law as seen by one who comes at any time, and so meets
- * long durations more often. Null where there is no simple way.
+ * Returns a sampler of the length-biased distribution, with density x·g(x)/mean. This is the distribution seen by an
+ * observer who arrives at a random time, and so meets long durations more often. Returns null if there is no simple
+ * method.
  */
 export function lengthBiased(law: Law): Sampler | null {
   switch (law.kind) {

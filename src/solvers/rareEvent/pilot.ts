@@ -4,25 +4,30 @@ import { naturally } from "./chance.js";
 import { Course } from "./course.js";
 import { untilGood } from "./excursion.js";
 
-/** What a short ordinary run says about excursions: from all well to all well again. */
+/** What a short unbiased run shows about excursions, the periods from one healthy state to the next. */
 export interface Pilot {
-  /** What became of it: it went through excursions, did not come back to all well, or nothing ever failed. */
+  /**
+   * "excursions" if it completed some, "lost" if it did not return to a healthy state, "quiet" if nothing ever failed.
+   */
   readonly outcome: "excursions" | "lost" | "quiet";
-  /** Mean length of an excursion, and from the start of one to the start of the next, in seconds. */
+  /** The mean length of an excursion, and the mean time from the start of one to the start of the next, in seconds. */
   readonly excursion: number;
   readonly cycle: number;
   readonly eventsPerExcursion: number;
-  /** Clocks that run while all is well; all that are alike and have no memory are one. */
+  /** Number of clocks running in the healthy state. Identical exponential clocks count as one. */
   readonly clocks: number;
-  /** Activities met whose law has a memory, and those of them that are clocks. */
+  /** Number of activities encountered with a non-exponential distribution, and how many of them are failure clocks. */
   readonly remembering: number;
   readonly ageing: number;
 }
 
-/** Clocks that may be looked at: at each activity it is all that run, thousands of them in a large cluster. */
+/** Budget of clock visits. Each event scans all running clocks, of which a large cluster has thousands. */
 const MOST_LOOKED_AT = 3_000_000;
 
-/** Runs a new world for about so many activities, fewer where there are thousands of clocks, and no longer than `goOn` says. */
+/**
+ * Simulates a new world for about `max` events, or fewer if there are thousands of clocks or `shouldContinue` returns
+ * false.
+ */
 export function pilot(model: Model, master: Int32Array, most: number, goOn: () => boolean = () => true): Pilot {
   const stream = new Streams(master, ["accelerated/pilot"]).of(0);
   const course = new Course(model, naturally(stream));
@@ -67,7 +72,7 @@ function without(outcome: "lost" | "quiet", course: Course): Pilot {
   };
 }
 
-/** `course.law` has a hole for each activity that never started. */
+/** The path's `distribution` array has a hole for each activity that never started. */
 function memory({ law, isClock }: Course): Pick<Pilot, "remembering" | "ageing"> {
   let remembering = 0;
   let ageing = 0;

@@ -1,9 +1,12 @@
 import type { Acceleration } from "./accelerate.js";
 
-// A sum of floats depends on its order. So a replication that is made elsewhere brings along all that it adds to sums over replications,
-// and these are taken in one place.
+// A floating-point sum depends on its order. So a replication run on another thread returns everything it would add to
+// the cross-replication sums, and these are added up in one place.
 
-/** Makes a replication for another reading: its row, its counts, then terms and durations, each list after its length. */
+/**
+ * Runs a replication and records it for another simulator: its row, its counts, then the terms and durations, each list
+ * preceded by its length.
+ */
 export function record(reading: Acceleration, replication: number): Float64Array {
   const { tally, terms } = reading;
   const taped = [terms, ...tally.durations];
@@ -18,7 +21,10 @@ export function record(reading: Acceleration, replication: number): Float64Array
   return recorded;
 }
 
-/** Leaves a reading as if it had made the replication itself. @returns the row. */
+/**
+ * Applies a recorded replication, leaving the simulator as if it had run it.
+ * @returns the row.
+ */
 export function replay(reading: Acceleration, replication: number, recorded: Float64Array): Float64Array {
   const { tally, terms } = reading;
   let at = tally.row.length;

@@ -8,18 +8,19 @@ import { rtoOf, sightOf } from "../simulation/observers/sight.js";
 import type { Listener } from "../simulation/simulation.js";
 import type { Course } from "./course.js";
 
-// Constants of this module, not fields of another's object: the compiler then knows their values in the hot paths.
+// Module constants rather than fields of an imported object, so that the JIT compiler can inline their values in hot
+// paths.
 const { LEVELS, OUTAGES, OUTAGE_SECONDS, OUTAGE_SQUARES, FIRST_HALF_DOWN } = Column;
 const FIRST_PATH = Column.SERVICE_OUTAGES;
 const LAST_PATH = Column.SPLITS;
 const FOR_EVER = 1000 * YEAR;
 
-/** Holds durations until the weight is known that they have. */
+/** Holds durations until their weight is known. */
 class Waiting implements Collector {
   readonly weighted = new WeightedDurations();
   private waiting = new Float64Array(16);
   private many = 0;
-  /** Where there is one, durations and weights are written on it, to be added up by another. */
+  /** If set, durations and weights are appended here instead, so that another thread can add them up. */
   tape: number[] | null = null;
 
   add(seconds: number): void {
@@ -37,33 +38,36 @@ class Waiting implements Collector {
 }
 
 /**
- * Adds excursions up, in the columns of `Watch`: each contribution with the weight it has when it becomes known. Levels are
- * counted from their values with everything new.
+ * Accumulates excursions in the columns of `MonteCarloRunner`, each contribution with the likelihood ratio at the time
+ * it becomes known. Rewards are counted relative to their values in a new world.
  */
 export class Tally implements Listener {
   readonly row: Float64Array;
-  /** Of detections, recoveries and outages. */
+  /** The durations of detections, recoveries and outages. */
   readonly durations = [new Waiting(), new Waiting(), new Waiting()] as const;
   replication = 0;
-  /** Has the present excursion had an outage? */
+  /** Whether the current excursion has had an outage. */
   hasFailed = false;
-  /** Of the replication: excursions with an outage, and the seconds from its begin to their end, weighted. */
+  /**
+   * For the replication, weighted: the number of excursions with an outage, and the seconds from the outage's start to
+   * the excursion's end.
+   */
   failed = 0;
   failedSeconds = 0;
-  /** True for an excursion that began in the first half of the long run. */
+  /** True for an excursion that began in the first half of the observation period. */
   firstHalf = false;
 
   private readonly model: Model;
   private readonly paths: Paths<Waiting>;
   private readonly best: Float64Array;
   private readonly firstCause: number;
-  /** What the paths have added since the last look, before it is weighted. */
+  /** What the path observer has added since the last event, before weighting. */
   private readonly fresh: Float64Array;
   private readonly written: number[] = [];
   private course: Course;
   private origin = 0;
   private down = false;
-  /** Have the paths been told anything since the last look? */
+  /** Whether the path observer has been notified of anything since the last event. */
   private hasHeard = false;
   private downSince = 0;
 
@@ -76,7 +80,7 @@ export class Tally implements Listener {
     this.firstCause = LEVELS + model.levels.length;
     this.row = new Float64Array(this.firstCause + model.causes.length);
     this.fresh = new Float64Array(this.row.length);
-    // An excursion has no months and no years.
+    // An excursion is not divided into months or years.
     this.paths = new Paths(this.fresh, ...sightOf(model, { ...what, horizon: FOR_EVER }, 0));
     if (what.charges) this.paths.bill = { wasDown() {}, dearerBy: what.charges.dearerBy };
     this.paths.rto.set(rtoOf(what));
@@ -84,7 +88,7 @@ export class Tally implements Listener {
     this.paths.written = this.written;
   }
 
-  /** An excursion begins on a course where all is well. Its paths are timed from there. */
+  /** Starts an excursion on a healthy sample path. Durations are timed from here. */
   begin(course: Course): void {
     this.course = course;
     course.listener = this;
@@ -94,7 +98,7 @@ export class Tally implements Listener {
     this.paths.begin(0);
   }
 
-  /** A replication begins. */
+  /** Starts a replication. */
   open(replication: number): void {
     this.replication = replication;
     this.row.fill(0);
@@ -108,7 +112,7 @@ export class Tally implements Listener {
     this.hasHeard = true;
   }
 
-  /** The world stayed as it is for some seconds. */
+  /** Accumulates the rewards for `seconds` in which the world did not change. */
   pass(seconds: number, weight: number): void {
     const { row, best } = this;
     const { levels, world } = this.course;
@@ -119,12 +123,12 @@ export class Tally implements Listener {
     if (this.firstHalf) row[FIRST_HALF_DOWN]! += seconds * weight;
   }
 
-  /** All is well for some seconds, which need not mean that every level has its value of a new world. */
+  /** Accumulates a healthy stretch, in which rewards may still differ from their values in a new world. */
   rest({ levels }: Course, seconds: number): void {
     for (let i = 0; i < levels.length; i++) this.row[LEVELS + i]! += (levels[i]! - this.best[i]!) * seconds;
   }
 
-  /** An event has happened: outages begin, or end and count. */
+  /** Called after each event, to start outages or to end and count them. */
   look(weight: number): void {
     const now = this.course.now - this.origin;
     this.paths.now = now;
@@ -150,7 +154,10 @@ export class Tally implements Listener {
     fresh[column] = 0;
   }
 
-  /** Closes the row of a replication: levels as integrals over the long run; of a mission with all new it says nothing. */
+  /**
+   * Completes a replication's row, with rewards as integrals over the observation period. The row has no information
+   * about a mission that starts new.
+   */
   finish(horizon: number, events: number): void {
     for (let i = 0; i < this.best.length; i++) this.row[LEVELS + i]! += this.best[i]! * horizon;
     this.row[Column.EVENTS] = events;

@@ -1,6 +1,9 @@
 import type { int } from "../../kernel/portable.js";
 
-/** The branch that a uniform number picks, each as likely as its weight; the weights add up to one. */
+/**
+ * Returns the index of the branch selected by a uniform random number, in proportion to the weights, which must sum to
+ * 1.
+ */
 export function branchAt(uniform: number, weights: readonly number[]): int {
   const last = weights.length - 1;
   let rest = uniform;

@@ -1,10 +1,13 @@
 import type { Kind, Model } from "../../kernel/model.js";
 import { StreamNames } from "../../kernel/random/streams.js";
 
-/** One number for each activity of each member, and for each choice after them; each is the number of its random stream. */
+/**
+ * Assigns an id to each activity of each member, and then to each choice. The id is also the index of its random
+ * stream.
+ */
 export class Numbering {
   readonly activities: number;
-  /** First number of each kind of activity, and of each kind of choice. */
+  /** The first id of each kind of activity, and of each kind of choice. */
   readonly firstOf: Int32Array;
   readonly firstChoice: Int32Array;
   /** The kind and the subject of each activity. */
@@ -37,7 +40,7 @@ export class Numbering {
     this.positions = positions;
   }
 
-  /** Has this model the same activities and choices, whatever their laws? */
+  /** Returns whether a model has the same activities and choices, regardless of their distributions. */
   fits(model: Model): boolean {
     const kinds = kindsOf(model);
     const positions = positionsOf(model);
@@ -58,7 +61,10 @@ function isSame<T>(some: readonly T[], others: readonly T[], equal: (one: T, oth
 
 let last: Numbering | null = null;
 
-/** The numbering of a model. That of the model before is kept: variants of one question share it, and to name thousands of streams takes long. */
+/**
+ * Returns the numbering of a model. The previous model's is reused if it matches: variants of a scenario share it, and
+ * naming thousands of streams is slow.
+ */
 export function numberingOf(model: Model): Numbering {
   if (!last?.fits(model)) last = new Numbering(model);
   return last;

@@ -6,14 +6,15 @@ import { branchAt } from "./branchAt.js";
 import { type Numbering, numberingOf } from "./numbering.js";
 import { type Timer, Timers } from "./timers.js";
 
-/** Hears the marks of handlers while a simulation runs; what time it is, it reads off the simulation. */
+/** Receives the marks that handlers emit during a simulation. It reads the current time from the simulation. */
 export interface Listener {
   heard(mark: number, subject: number): void;
 }
 
 /**
- * The simulate reading, step by step, for who looks at the world or interferes: a declared law becomes a delay drawn from the stream that
- * belongs to (replication, component, purpose). Whole replications are made by `Watch`, with the same draws.
+ * A discrete-event simulation that advances one step at a time, for callers that inspect the world or intervene. A
+ * declared distribution becomes a delay drawn from the stream for (replication, component, purpose). `MonteCarloRunner`
+ * runs whole replications with the same draws.
  */
 export class Simulation<W extends World = World> extends Timers implements Declare {
   world: W;
@@ -21,10 +22,13 @@ export class Simulation<W extends World = World> extends Timers implements Decla
 
   private readonly streams: Streams;
   private readonly numbering: Numbering;
-  /** First activity number of each kind. */
+  /** The first activity id of each kind. */
   private readonly firstOf: Int32Array;
   private readonly newCells: Int32Array;
-  /** Are clocks that start now of any age? What is left of a life is as likely any share of it; where lives differ much, the warm-up sees to it. */
+  /**
+   * If true, failure clocks that start now get a random age: a uniform fraction of the drawn lifetime remains. Where
+   * lifetimes vary widely, the warm-up corrects the difference.
+   */
   private ofAllAges = false;
 
   constructor(
@@ -40,7 +44,7 @@ export class Simulation<W extends World = World> extends Timers implements Decla
     this.firstOf = numbering.firstOf;
   }
 
-  /** Starts the given replication with everything new, or with clocks of all ages. */
+  /** Starts the given replication with everything new, or with failure clocks of random ages. */
   reset(replication: number, ofAllAges = false): void {
     this.clear();
     this.streams.replication(replication);
@@ -52,7 +56,7 @@ export class Simulation<W extends World = World> extends Timers implements Decla
     this.lookAhead();
   }
 
-  /** Lets the activity that is due happen, and every immediate one that follows from it. */
+  /** Fires the activity that is due, and then all resulting immediate activities. */
   step(): void {
     this.fire(this.endDue());
     this.settle();
@@ -60,8 +64,8 @@ export class Simulation<W extends World = World> extends Timers implements Decla
   }
 
   /**
-   * Lets somebody who is no handler declare something between two steps, at a time from `now` up to `due`; what follows at once from it
-   * has happened then.
+   * Lets a caller that is not a handler schedule activities between two steps, at a time from `now` up to `due`.
+   * Resulting immediate activities fire before it returns.
    */
   interrupt(at: number, say: (declare: Declare) => void): void {
     if (this.due < Number.POSITIVE_INFINITY) this.book(this.next, this.next.stamp, this.next.due);
@@ -71,7 +75,7 @@ export class Simulation<W extends World = World> extends Timers implements Decla
     this.lookAhead();
   }
 
-  /** Is this activity pending? */
+  /** Returns whether an activity of a subject is pending. */
   isPending(activity: number, subject: number): boolean {
     return this.timerFor(activity, subject).isPending === 1;
   }
@@ -81,7 +85,7 @@ export class Simulation<W extends World = World> extends Timers implements Decla
     const { kind } = law;
     if (kind === "immediate") return this.startImmediate(timer, speed);
     const stream = this.streams.of(timer.id);
-    // Most laws are exponential: drawn here, they cost no call and put no number on the heap.
+    // Most distributions are exponential. Drawing them inline avoids a call and a boxed float.
     if (kind === "exponential") return this.startTimed(timer, law.mean * stream.exponential(), speed);
     const life = law.sample(stream);
     this.startTimed(
@@ -108,7 +112,10 @@ export class Simulation<W extends World = World> extends Timers implements Decla
     this.listener.heard(mark, subject);
   }
 
-  /** Everything that decides what comes next, as plain data; to be taken between steps. @param streams to go on with other draws. */
+  /**
+   * Captures everything that determines the future as plain data. Must be called between steps.
+   * @param streams overrides the random streams, to continue with different draws.
+   */
   snapshot(streams: Snapshot["streams"] = this.streams.positions()): Snapshot {
     return {
       now: this.now,
@@ -123,7 +130,7 @@ export class Simulation<W extends World = World> extends Timers implements Decla
     };
   }
 
-  /** Goes on from where a simulation of the same model was; the agenda is rebuilt, ties included. */
+  /** Restores a snapshot of a simulation of the same model. The agenda is rebuilt, including the order of ties. */
   restore(from: Snapshot): void {
     this.clear();
     this.world.cells.set(from.cells);
@@ -155,18 +162,20 @@ export class Simulation<W extends World = World> extends Timers implements Decla
   }
 }
 
-/** A pending activity: when it was booked in the sequence, life left at `since`, ageing speed. */
+/** A pending activity: its sequence stamp, the time left at `since`, and its aging speed. */
 type Timed = Readonly<Record<"id" | "stamp" | "left" | "since" | "speed", number>>;
 
-/** A simulation between two steps: world, life left of what is pending, positions of the streams, order of booking. */
+/**
+ * The state of a simulation between two steps: the world, the pending timers and their order, and the random streams.
+ */
 interface Snapshot {
-  /** Seconds. */
+  /** The current time in seconds. */
   readonly now: number;
   readonly events: number;
   readonly sequence: number;
   readonly cells: Int32Array;
-  /** The activities that are pending, in the order in which they were booked: those due at one time happen in it. */
+  /** The pending activities in the order in which they were scheduled, which breaks ties. */
   readonly timed: readonly Timed[];
-  /** Where the streams stand, or the replication at whose beginning they do. */
+  /** The states of the streams, or the number of a replication at whose start they are. */
   readonly streams: Int32Array | number;
 }

@@ -3,51 +3,55 @@ import type { int } from "../../kernel/portable.js";
 
 const IMMEDIATE_LIMIT = 100_000;
 
-/** An activity of one subject. */
+/** The timer of one activity of one subject. */
 export class Timer {
-  /** 1 or 0: an engine tests a field for true in many steps. */
+  /** 1 or 0, because JavaScript engines need several steps to test a field for truth. */
   isPending: int = 0;
-  /** When it was booked in the sequence; 0 = not. */
+  /** The sequence number at which it was scheduled; 0 if it is not scheduled. */
   stamp: int = 0;
-  /** Life left at a moment, that moment, and how fast it ages. */
+  /** The time left at the moment `since`, and the aging speed. */
   left: number = 0;
   since: number = 0;
   speed: number = 1;
-  /** The stamp of its entry in the agenda, and the time of that, which may be too early; +Infinity where it has none. */
+  /**
+   * The stamp and time of its agenda entry, which may be earlier than it is due. The time is +Infinity if it has no
+   * entry.
+   */
   entry: int = 0;
   entryTime: number = Number.POSITIVE_INFINITY;
 
   constructor(readonly id: int) {}
 
-  /** +Infinity where it stands still. */
+  /** The time at which it fires; +Infinity while it is suspended. */
   get due(): number {
     if (this.speed === 1) return this.since + this.left;
     return this.speed > 0 ? this.since + this.left / this.speed : Number.POSITIVE_INFINITY;
   }
 }
 
-/** Stands where an activity has never been named. */
+/** Placeholder for activities that have never been used. */
 const UNUSED = new Timer(-1);
 
 /**
- * The activities that are pending. The one that is due first happens first; immediates run first-in-first-out before time moves on. A
- * failure clock keeps the life it drew; scaling changes how fast that life is used up.
+ * The pending activities of a simulation. Timed ones fire in order of due time; immediate ones fire first-in-first-out
+ * before time advances. A failure clock keeps the lifetime it drew, and scaling changes how fast that lifetime is used
+ * up.
  */
 export class Timers {
   now: number = 0;
   /** When the next timed activity is due, in seconds; +Infinity when none is. */
   due: number = 0;
-  /** Timed and immediate activities that have happened since the last reset. */
+  /** Number of timed and immediate activities fired since the last reset. */
   events: int = 0;
 
-  /** All that have been named: of thousands most never are. */
+  /** The timers created so far. Of thousands of activities, most are never used. */
   protected readonly used: Timer[] = [];
   protected readonly immediates: Timer[] = [];
-  /** The one that is due next; it has left the agenda. */
+  /** The timer that is due next. It has already been taken from the agenda. */
   protected next: Timer = UNUSED;
-  /** The stamp last given out: who started earlier has the lower one. */
+  /** The most recently issued stamp. Timers started earlier have lower stamps. */
   protected sequence: int = 0;
-  /** The last that was booked before all others: it is mostly the next, and need not be looked up. */
+  /** The last timer that was scheduled ahead of all others. It is usually the next to fire, which saves a lookup. */
   private soonest: Timer = UNUSED;
   private readonly timers: Timer[] = [];
   private readonly agenda: Agenda = new Agenda(64);
@@ -67,7 +71,7 @@ export class Timers {
     this.used.push(this.timers[id]);
   }
 
-  /** Nothing is pending, and nothing has happened. */
+  /** Resets the time and the counters, and cancels all timers. */
   protected clear(): void {
     this.now = 0;
     this.events = 0;
@@ -91,7 +95,7 @@ export class Timers {
 
   protected startTimed(timer: Timer, life: number, speed: number): void {
     this.wind(timer, life, speed);
-    // What has just been written is not read back where that can be helped: a processor waits for it.
+    // Avoid reading back what was just written, which would stall the CPU.
     this.book(timer, ++this.sequence, speed === 1 ? this.now + life : timer.due);
   }
 
@@ -124,13 +128,19 @@ export class Timers {
     this.startTimed(timer, left < 0 ? 0 : left, speed);
   }
 
-  /** Moves on to the timed activity that is due, and ends it. @returns its number. */
+  /**
+   * Advances time to the next timed activity and ends it.
+   * @returns its id.
+   */
   protected endDue(): int {
     this.now = this.due;
     return this.end(this.next);
   }
 
-  /** Ends the first immediate activity, after `before` others at this moment. @returns its number. */
+  /**
+   * Ends the first immediate activity; `before` others have fired at this instant.
+   * @returns its id.
+   */
   protected endImmediate(before: int): int {
     if (before > IMMEDIATE_LIMIT) throw new Error("a loop of immediate activities: time cannot move on");
     const timer = this.immediates[0];
@@ -145,9 +155,9 @@ export class Timers {
   }
 
   /**
-   * Sees to it that a timed activity leaves the agenda when it is due, unless it stands still or never ends. An entry that leaves before
-   * does as well, as `lookAhead` then puts in the right one: a life that stands still for the seconds of a restart, again and again, costs
-   * no walk through the agenda.
+   * Ensures that a timer comes out of the agenda by its due time, unless it is suspended or never ends. An existing
+   * earlier entry suffices, because `findNext` then reschedules it. So a lifetime that is repeatedly suspended for the
+   * seconds of a restart costs no heap operations.
    */
   protected book(timer: Timer, stamp: int, due: number): void {
     timer.stamp = stamp;
@@ -157,7 +167,7 @@ export class Timers {
     if (this.agenda.schedule(due, timer.id, stamp)) this.soonest = timer;
   }
 
-  /** Takes the next activity that is still pending out of the agenda. */
+  /** Takes the next activity that is still pending from the agenda. */
   protected lookAhead(): void {
     const { agenda } = this;
     for (;;) {
@@ -172,7 +182,7 @@ export class Timers {
         this.due = agenda.takenTime;
         return;
       }
-      // It has been put off since, or cancelled.
+      // It has been postponed or canceled since the entry was made.
       if (timer.stamp !== 0) this.book(timer, timer.stamp, timer.due);
     }
     this.due = Number.POSITIVE_INFINITY;

@@ -1,13 +1,16 @@
 import { TooMuch } from "../../kernel/tooMuch.js";
 
-/** Activities of one replication that nobody waits for longer: about half a minute. */
+/** Limit on the events of one replication: about half a minute. */
 const MOST_EVENTS = 3e7;
-/** Activities after which it is seen how many more there will be. */
+/** Number of events after which the total is forecast. */
 const FORESEEN_AFTER = 1e5;
-/** So many times the most, foreseen, are too many for sure: nodes may fail most often while they are new. */
+/** The forecast must exceed the limit by this factor, because nodes may fail most often while they are new. */
 const SURELY = 3;
 
-/** Thrown when something strikes so often, or a replication is so long, that not even one of them ends in reasonable time. */
+/**
+ * Thrown when events are so frequent, or the horizon so long, that a single replication would not finish in reasonable
+ * time.
+ */
 export class TooManyEvents extends TooMuch {
   constructor() {
     super(
@@ -17,14 +20,14 @@ export class TooManyEvents extends TooMuch {
 }
 
 /**
- * Asked in a replication, `events` activities of which have taken it to `now` on its way to `end`, and once before the first: after how many
- * to ask again. It may throw, and the replication is given up.
+ * Called before a replication's first event and periodically after, when `events` events have brought it to time `now`
+ * of `end`. Returns the event count at which to call again. It may throw to abandon the replication.
  */
 export type Pace = (events: number, now: number, end: number) => number;
 
 /**
- * A replication may take as long as anybody would wait.
- * @throws TooManyEvents when there have been too many, or surely will be.
+ * The default progress check, which enforces the limit on events per replication.
+ * @throws TooManyEventsError if the limit is exceeded or clearly will be.
  */
 export function mostEvents(events: number, now: number, end: number): number {
   if (events === 0) return FORESEEN_AFTER;

@@ -16,7 +16,7 @@ import { mostEvents, type Pace } from "./tooManyEvents.js";
 const { LEVELS, EVENTS, CREDITS } = Column;
 const { YEARLY, YEARLY_COST } = Collected;
 
-/** What is told of everything new. */
+/** The columns that describe the mission, which starts with everything new. */
 const OF_MISSION = [
   Column.MISSION_DOWN,
   Column.MISSION_OUTAGES,
@@ -27,21 +27,28 @@ const OF_MISSION = [
   Column.MISSION_DATA_LOST,
 ];
 
-/** Activities of one call of the engine: code that has been compiled better meanwhile is taken at the next. */
+/** Events per call into the engine. Code that has been optimized in the meantime takes effect at the next call. */
 const STINT = 5000;
 
-/** What watches of a model share, with all that is remembered of it. @param what the longest that they are to see. */
+/**
+ * Creates the handler bridge that runners of one model share, along with its memoized scripts.
+ * @param horizon the longest horizon that they will observe.
+ */
 export function handlersOf(model: Model, master: Int32Array, { horizon }: Observation): Handlers {
   const bytes = 8 * model.services.count * (horizon / YEAR) * CLASSES;
   return new Handlers(model, master, engineFor(bytes));
 }
 
 /**
- * Watches one replication after another: a row of sums for each, and durations over all of them. The long run
- * begins after the warm-up; the mission begins at once, with everything new; both last one horizon.
+ * Runs replications one after another, producing a row of sums for each and duration histograms over all. The
+ * steady-state observation period starts after the warm-up; the mission starts at time 0 with everything new. Both last
+ * one horizon.
  */
 export class Watch implements Bill, Accounts {
-  /** Of the newest replication: its sums; as `Paths` has it; and year by year the seconds down and what they cost, averaged over the services. */
+  /**
+   * Results of the latest replication: its sums, the worst recoveries by year (see `OutageTracker`), and the downtime
+   * in seconds and its cost by year, averaged over the services.
+   */
   readonly row: Float64Array;
   readonly worstOfYears: Float64Array;
   readonly downOfYears: Float64Array;
@@ -49,19 +56,19 @@ export class Watch implements Bill, Accounts {
 
   private readonly sums: Sums;
   private readonly found: Readonly<Record<"row" | "worstOfYears" | "yearDown" | "dearerOfYears", Shared<Float64Array>>>;
-  /** Watches the mission, where the long run does not begin with everything new. */
+  /** Simulates the mission separately, if the steady-state run does not start with everything new. */
   private readonly mission: Watch | null;
   private readonly firstAccount: number;
   private readonly accounts: readonly Account[];
-  /** Downtime by the month or year, where that is paid for. */
+  /** Downtime by month or year, if service credits are paid for it. */
   private readonly periods: Periods | null;
-  /** Downtime by year weighted by its price, where that depends on the hour. */
+  /** Downtime by year weighted by its price, if that depends on the time of day. */
   private readonly priced: PricedDowntime | null;
   private readonly pricedTotal = new Float64Array(1);
-  /** By `Collected`, but for those that the engine still has. */
+  /** Histograms indexed by `DurationHistogramIndex`, excluding durations that are still in the engine. */
   private collected: Durations[];
 
-  /** @param collects false where nobody reads durations: they stay empty. */
+  /** @param collects false if durations are not needed; the histograms then stay empty. */
   constructor(
     private readonly handlers: Handlers,
     private readonly what: Observation,
@@ -98,7 +105,7 @@ export class Watch implements Bill, Accounts {
     this.costOfYears = new Float64Array(years);
   }
 
-  /** Runs one replication over warm-up and horizon, and on until the outages that began in it are over. */
+  /** Runs one replication through warm-up and horizon, and on until the outages that began within it have ended. */
   replicate(replication: number, pace: Pace = mostEvents): Float64Array {
     const { row, what, sums, handlers } = this;
     const { engine, runner } = handlers;
@@ -112,7 +119,7 @@ export class Watch implements Bill, Accounts {
     for (let most = pace(0, 0, end), events = 0; !calls.follow(sums, Math.floor(Math.min(most, events + STINT))); ) {
       events = calls.events(runner);
       if (events > most) most = pace(events, calls.now(runner), end);
-      // Who is asked for the pace may have simulated something else.
+      // The progress check may have used the engine for another simulation.
       engine.serve(handlers, this);
     }
     this.read();
@@ -123,14 +130,17 @@ export class Watch implements Bill, Accounts {
     return row;
   }
 
-  /** Those of all replications so far, by `Collected`. More may be added to them. */
+  /**
+   * Returns the duration histograms of all replications so far, indexed by `DurationHistogramIndex`. Callers may add to
+   * them.
+   */
   durations(): readonly Durations[] {
     for (const [which, durations] of this.collected.entries())
       for (const some of this.drained(which)) durations.addPacked(some);
     return this.collected;
   }
 
-  /** Those since the last call, each packed in several parts; the watch goes on without them. */
+  /** Removes and returns the durations collected since the last call, each histogram serialized in several pieces. */
   takeDurations(): readonly (readonly Float64Array[])[] {
     const taken = this.collected.map((durations, which) => [durations.packed(), ...this.drained(which)]);
     this.collected = noDurations();
@@ -155,7 +165,7 @@ export class Watch implements Bill, Accounts {
     return this.accounts.some(({ open }) => open);
   }
 
-  /** Takes those of a kind out of the engine. */
+  /** Moves the durations of one kind out of the engine. */
   private drained(which: number): Float64Array[] {
     const { engine } = this.handlers;
     const octave = engine.floats(engine.calls.octave());

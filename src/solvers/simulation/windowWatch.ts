@@ -9,11 +9,11 @@ export interface WindowLimits {
   readonly window: number;
   /** The downtime allowed in a window. */
   readonly budget: number;
-  /** The length allowed of one outage. */
+  /** The longest allowed single outage. */
   readonly longerThan: number;
 }
 
-/** The engine reports single outages only to a watch that has charges. */
+/** The engine reports individual outages only to a runner that has charges. */
 const FREE: Charges = { perSecond: 0, dearerBy: () => 0 };
 
 /** Rounding error of a sum of differences of clock times, relative to the clock. */

@@ -4,37 +4,36 @@ import type { Layout } from "../../../kernel/world.js";
 import { Changes } from "./changes.js";
 import { STILL } from "./clocks.js";
 
-/** A group as the canon reads it: cells of its fields by what they mean, what may be pending, the groups within. */
+/** A group as the canonicalizer sees it: the cells of its fields by role, its activities and its child groups. */
 interface Plan {
   readonly size: number;
   readonly classes: Int32Array;
   readonly values: readonly number[];
   readonly ranks: readonly number[];
   readonly links: readonly { readonly at: number; readonly to: number }[];
-  /** First activity number of each kind that happens to its members. */
+  /** The first activity id of each kind of activity that applies to its members. */
   readonly kinds: readonly number[];
-  /** The groups directly within it that have anything to tell apart, with their members by containing member. */
+  /** The child groups that carry any state, with their members listed by parent. */
   readonly inside: readonly { readonly group: number; readonly members: readonly number[][] }[];
   readonly within: number;
   readonly parent: Int32Array;
 }
 
-/** No member is linked. */
+/** Marks an empty link. */
 const NONE = -1;
 
 /**
- * Names states so that interchangeable members do not count twice. The record of a member is a word of integers: its
- * class, its values, its ranks in queues, the clocks pending for it, the record of the member it links to, and the
- * sorted records of what it contains. Each distinct record has a number, which is its letter in the record around it,
- * so that the number of the record of the whole is the number of the state. Labels never enter: two worlds have the
- * same number exactly when one is the other with equal members swapped.
+ * Symmetry reduction: assigns the same id to states that differ only by a permutation of interchangeable members. A
+ * member's record is a sequence of integers: its class, values, queue ranks and pending clocks, the record of the
+ * member it links to, and the sorted records of its children. Each distinct record is interned, and its id stands for
+ * it in the enclosing record, so the id of the root record is the id of the state. Labels are ignored.
  */
 export class Canon {
-  /** The number of each member's record in the state last looked at, by group. */
+  /** The record id of each member in the most recently examined state, by group. */
   private readonly records: readonly Int32Array[];
   private readonly plans: readonly Plan[];
   private readonly changes: Changes;
-  /** 1 for members that some field links to: their records belong to the record that links. */
+  /** 1 for members that a field links to. Their records belong to the linking record. */
   private readonly linked: readonly Uint8Array[];
   private readonly words = new Words();
   private readonly states = new Words();
@@ -47,18 +46,21 @@ export class Canon {
     this.records = groups.map(({ size }) => new Int32Array(size));
     this.changes = new Changes(model);
     this.linked = this.changes.linked;
-    // Every word at once: what is told of each member, its record in the word around it, and what stands between lists.
+    // Room for all records at once: each member's fields, its id in the enclosing record, and the list separators.
     const members = groups.reduce((sum, { size }) => sum + size, 0);
     this.stack = new Int32Array(model.layout.size + model.activities.length * members + (groups.length + 3) * members);
   }
 
-  /** The number of a state: cells of the world, and the clock of each activity. New states are numbered in order. */
+  /** Returns the id of a state, given the world's cells and each activity's clock. New states get consecutive ids. */
   numberOf(cells: Int32Array, clocks: Int32Array): number {
     this.lookAt(cells, clocks);
     return this.states.numberOf(this.stack, 0, this.top);
   }
 
-  /** Finds the records of a state that need not have a number: one on the way to another. Those that nothing has touched since the last state stand. */
+  /**
+   * Computes the records of a state without assigning it an id, as needed for intermediate states. Records that are
+   * unchanged since the last state are reused.
+   */
   lookAt(cells: Int32Array, clocks: Int32Array): void {
     this.changes.follow(cells, clocks);
     this.top = 0;
@@ -66,8 +68,8 @@ export class Canon {
   }
 
   /**
-   * True when two members of a group are alike in the state last looked at: swapping them, with all that belongs to
-   * them, changes nothing. A member that is linked to belongs to another record and is never called alike.
+   * Returns whether two members of a group are interchangeable in the most recently examined state, together with all
+   * they contain. A link target belongs to another record and never counts as interchangeable.
    */
   areAlike(group: number, one: number, other: number): boolean {
     let [g, a, b] = [group, one, other];
@@ -81,8 +83,8 @@ export class Canon {
   }
 
   /**
-   * How many states become of the state last numbered when each clock may stand in any of `phases[clock]` phases and
-   * alike members are not told apart: an upper bound, seldom far from what is reached.
+   * Returns how many states the most recently numbered state expands to, after symmetry reduction, if each clock can be
+   * in any of `phases[clock]` phases. It is an upper bound, and rarely far above the reachable number.
    */
   variants(cells: Int32Array, clocks: Int32Array, phases: readonly number[]): number {
     return this.variantsOf(0, 0, cells, clocks, phases);
@@ -119,7 +121,7 @@ export class Canon {
     return record;
   }
 
-  /** Writes the word of a member on the stack. Its first letter is the group: records of different groups differ. */
+  /** Writes a member's record on the stack. It starts with the group index, so records of different groups differ. */
   private write(g: number, member: number, cells: Int32Array, clocks: Int32Array): void {
     const { stack } = this;
     const { size, classes, values, ranks, links, kinds, inside } = this.plans[g]!;
@@ -149,7 +151,7 @@ export class Canon {
   }
 }
 
-/** One member of each record, with how many have it. */
+/** Returns one representative of each distinct record, with the number of members that share it. */
 function countAlike(members: readonly number[], records: Int32Array): [number, number][] {
   const counts = new Map<number, [number, number]>();
   for (const m of members) {
@@ -160,14 +162,14 @@ function countAlike(members: readonly number[], records: Int32Array): [number, n
   return [...counts.values()];
 }
 
-/** Ways to choose `count` of `kinds` kinds when one may be chosen more than once and order does not matter. */
+/** Returns the number of multisets of `count` elements from `kinds` kinds. */
 function multisets(kinds: number, count: number): number {
   let ways = 1;
   for (let i = 0; i < count; i++) ways = (ways * (kinds + i)) / (i + 1);
   return ways;
 }
 
-/** Place among those in a queue, by their tickets, from 1; 0 when not in it. */
+/** Returns a member's position in a queue ordered by ticket, starting at 1; 0 if it is not queued. */
 function rank(cells: Int32Array, at: number, size: number, member: number): number {
   const ticket = cells[at + member]!;
   if (ticket <= 0) return 0;
@@ -176,7 +178,7 @@ function rank(cells: Int32Array, at: number, size: number, member: number): numb
   return rank;
 }
 
-/** Sorts letters[from] … letters[to − 1] by insertion: there are few, and often they are in order. */
+/** Sorts `ids[from]` … `ids[to − 1]` by insertion, since there are few and they are often sorted already. */
 function sort(letters: Int32Array, from: number, to: number): void {
   for (let i = from + 1; i < to; i++) {
     const letter = letters[i]!;

@@ -1,6 +1,9 @@
 import type { Law } from "../../../kernel/distributions/law.js";
 
-/** States and the rates per second between them. Edges of state s are firstEdge[s] … firstEdge[s + 1] − 1; no self-loops. */
+/**
+ * The transition rates per second of a Markov chain, in compressed sparse row form. The edges of state s are
+ * `firstEdge[s]` … `firstEdge[s + 1] − 1`. There are no self-loops.
+ */
 export interface Transitions {
   readonly states: number;
   readonly firstEdge: Int32Array;
@@ -8,29 +11,32 @@ export interface Transitions {
   readonly rate: Float64Array;
 }
 
-/** A continuous-time Markov chain with what is observed of it. State 0 is the world in which everything is new. */
+/** A continuous-time Markov chain with its rewards. State 0 is the world in which everything is new. */
 export interface Chain extends Transitions {
-  /** Levels, causes and counts of failed components: number l of state s is at s · levelNames.length + l. */
+  /** Rewards, causes and counts of failed components. Value l of state s is at `s · levelNames.length + l`. */
   readonly levels: Float64Array;
   readonly levelNames: readonly string[];
   readonly services: number;
-  /** Of each mark that is emitted, by its number, the rate in each state. */
+  /** For each mark that occurs, by index, the rate at which each state emits it. */
   readonly marks: readonly (Float64Array | undefined)[];
-  /** What each edge is, as an index into `steps`. */
+  /** The kind of each edge, as an index into `steps`. */
   readonly stepOf: Int32Array;
   readonly steps: readonly Step[];
-  /** Laws that a phase-type or exponential law stands in for. */
+  /** The distributions that were approximated by a phase-type or exponential distribution. */
   readonly approximated: readonly Approximation[];
 }
 
-/** A kind of edge: an activity ends, or its next phase begins, under one law, and the choices it leads to go one way. */
+/**
+ * A kind of edge: an activity with a given distribution completes or enters its next phase, and the resulting choices
+ * have given outcomes.
+ */
 export interface Step {
   readonly activity: string;
   readonly law: Law;
-  /** True when it strikes while all is well, and when it is what the model does by itself about a fault. */
+  /** `clock` is true for a failure clock; `reaction` for an automatic response to a fault. */
   readonly clock: boolean;
   readonly reaction: boolean;
-  /** Which way each choice went that could have gone another, and the probability of that. */
+  /** The outcome and probability of each choice that had more than one possible outcome. */
   readonly choices: readonly Taken[];
 }
 
@@ -38,44 +44,47 @@ interface Taken {
   readonly choice: string;
   readonly taken: number;
   readonly weight: number;
-  /** True when something does not work that might have. */
+  /** True if this outcome means that something failed to work. */
   readonly failed: boolean;
 }
 
 export interface Approximation {
-  /** The activity whose law it is. */
+  /** The activity whose distribution is approximated. */
   readonly activity: string;
-  /** Kind of the true law. */
+  /** The kind of the original distribution. */
   readonly kind: string;
-  /** "exponential with the same mean", "Erlang with 10 phases"… */
+  /** Describes the approximation: "exponential with the same mean", "Erlang with 10 phases"… */
   readonly by: string;
-  /** Of a life whose age the stand-in forgets, its mean in seconds; 0 of all else: that is wrong at first, when everything is new. */
+  /**
+   * The mean in seconds of a lifetime whose approximation ignores aging, otherwise 0. Such an approximation is wrong
+   * early on, when everything is new.
+   */
   readonly ageless: number;
 }
 
-/** Name of the level that counts how many of a component of the model have failed. */
+/** Returns the name of the reward that counts the failed units of a component. */
 export const componentLevel = (component: number): string => `failed:${component}`;
 
-/** A value for each state; `Float64Array.from` takes several times as long. */
+/** Builds a vector with a value for each state. `Float64Array.from` is several times slower. */
 function overStates(states: number, of: (state: number) => number): Float64Array {
   const values = new Float64Array(states);
   for (let s = 0; s < states; s++) values[s] = of(s);
   return values;
 }
 
-/** One level as a vector over the states. */
+/** Returns one reward variable as a vector over the states. */
 export function levelVector(chain: Chain, level: number): Float64Array {
   const width = chain.levelNames.length;
   return overStates(chain.states, (s) => chain.levels[s * width + level]!);
 }
 
-/** For each state what its levels are worth. */
+/** Applies a function to the rewards of each state, and returns the results as a vector. */
 export function worthOf({ levels, levelNames, states }: Chain, worth: (levels: Float64Array) => number): Float64Array {
   const width = levelNames.length;
   return overStates(states, (s) => worth(levels.subarray(s * width, (s + 1) * width)));
 }
 
-/** For each state the rate at which a quantity jumps up when the chain leaves it: Σ rate · max(0, after − before). */
+/** Returns for each state the rate at which a reward jumps upward on leaving it: Σ rate · max(0, after − before). */
 export function riseRates(chain: Chain, level: Float64Array): Float64Array {
   return overStates(chain.states, (s) => {
     let sum = 0;
@@ -87,7 +96,7 @@ export function riseRates(chain: Chain, level: Float64Array): Float64Array {
   });
 }
 
-/** The rate at which each state is left. */
+/** Returns the total rate out of each state. */
 export function leavingRates({ states, firstEdge, rate }: Transitions): Float64Array {
   return overStates(states, (s) => {
     let sum = 0;
@@ -96,7 +105,7 @@ export function leavingRates({ states, firstEdge, rate }: Transitions): Float64A
   });
 }
 
-/** The transitions among some states, which are numbered anew in the order given; those that leave them are dropped. */
+/** Returns the subchain on the given states, renumbered in that order. Transitions out of the subset are dropped. */
 export function within(chain: Transitions, kept: readonly number[]): Transitions {
   const place = new Int32Array(chain.states).fill(-1);
   for (const [i, state] of kept.entries()) place[state] = i;
@@ -115,7 +124,7 @@ export function within(chain: Transitions, kept: readonly number[]): Transitions
   return { states: kept.length, firstEdge, target: target.slice(0, edges), rate: rate.slice(0, edges) };
 }
 
-/** The same states with only some of the transitions between them. */
+/** Returns a chain with the same states and only the transitions that pass `isKept`. */
 export function only(chain: Transitions, isKept: (from: number, to: number) => boolean): Transitions {
   const firstEdge = new Int32Array(chain.states + 1);
   const kept: number[] = [];
@@ -131,7 +140,7 @@ export function only(chain: Transitions, isKept: (from: number, to: number) => b
   };
 }
 
-/** The same transitions listed by where they lead: `target` is where each comes from. */
+/** Returns the transposed matrix: transitions are listed by destination, and `target` holds their source. */
 export function reversed({ states, firstEdge, target, rate }: Transitions): Transitions {
   const first = new Int32Array(states + 1);
   for (const to of target) first[to + 1]!++;

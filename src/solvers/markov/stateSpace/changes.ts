@@ -1,26 +1,26 @@
 import type { Model } from "../../../kernel/model.js";
 
-/** Where a field stands, and what its cells say beyond their own member. */
+/** The location and role of a field, which determine what other members a change affects. */
 interface Field {
   readonly role: "value" | "rank" | "link";
   readonly at: number;
   readonly size: number;
-  /** Number of the first member of the group that a link points to. */
+  /** Global index of the first member of the group that a link points to. */
   readonly target: number;
 }
 
 /**
- * Follows a world from state to state and knows of which members the record must be found anew: those of whom a cell or a clock has
- * changed, and all that contain them or link to them. One step touches few, however large the world. Members of all groups are
- * numbered through.
+ * Tracks a world from state to state and marks the members whose records must be recomputed: those with a changed cell
+ * or clock, and all that contain or link to them. One step affects few members, however large the world. Members of all
+ * groups are numbered consecutively.
  */
 export class Changes {
-  /** Of each group, 1 for members that some field links to. */
+  /** For each group, 1 for members that a field links to. */
   readonly linked: readonly Uint8Array[];
   private readonly firstOf: readonly number[];
-  /** The member that contains each; −1 for the whole. */
+  /** The parent of each member; −1 for the root. */
   private readonly container: Int32Array;
-  /** Of each cell its member and its field; of a label −1 and none. */
+  /** The member and the field that each cell belongs to; −1 and undefined for a label. */
   private readonly memberOf: Int32Array;
   private readonly fieldOf: readonly (Field | undefined)[];
   private readonly links: readonly Field[];
@@ -56,12 +56,12 @@ export class Changes {
     this.memberOfClock = Int32Array.from(
       activities.flatMap(({ group }) => Array.from({ length: groups[group]!.size }, (_, i) => firstOf[group]! + i)),
     );
-    // Nobody is linked to at first, and all are touched, so that any state may follow.
+    // Start with no links and every member dirty, so that any state may come first.
     this.cells = new Int32Array(size).fill(-1);
     this.clocks = new Int32Array(this.memberOfClock.length);
   }
 
-  /** Goes on to another state. */
+  /** Moves to another state, marking the members that it changes. */
   follow(cells: Int32Array, clocks: Int32Array): void {
     const { met, memberOf, memberOfClock, cells: seen, clocks: running } = this;
     let relinked = false;
@@ -87,7 +87,7 @@ export class Changes {
     while (met.length > 0) this.touch(met.pop()!);
   }
 
-  /** Must the record of a member be found anew? Once it is asked for, it is taken to be. */
+  /** Returns whether a member's record must be recomputed, and clears the flag. */
   take(group: number, member: number): boolean {
     const at = this.firstOf[group]! + member;
     const isTouched = this.isTouched[at] === 1;
@@ -95,7 +95,7 @@ export class Changes {
     return isTouched;
   }
 
-  /** Who comes or goes moves the ranks of all that wait. */
+  /** Joining or leaving a queue changes the ranks of all waiting members. */
   private meetQueue({ at, size }: Field, cells: Int32Array): void {
     for (let i = at; i < at + size; i++) if (cells[i]! > 0) this.met.push(this.memberOf[i]!);
   }

@@ -4,23 +4,23 @@ import { Words } from "../../../kernel/words.js";
 import type { Approximation } from "./chain.js";
 import { type Found, type PhaseChoice, type StandIn, standIn } from "./standIns.js";
 
-/** A law of one kind of activity, and the phases that stand in for it. */
+/** A distribution used by one kind of activity, and the phase-type distribution that represents it. */
 interface Entry {
   readonly activity: number;
   readonly law: Law;
   readonly standIn: StandIn;
 }
 
-/** Not pending. */
+/** The clock value of an activity that is not pending. */
 export const STILL = -1;
 
 /**
- * What may be pending in a state of the chain: an activity's law, the phase it is in and the speed at which it ages.
- * Each such triple met is a clock with a number, so that what is pending for an activity is one integer.
+ * Interns the states of pending activities. A clock is a triple of distribution, current phase and aging speed; each
+ * distinct triple gets an id, so that an activity's state in the chain is one integer.
  */
 export class Clocks {
   readonly entries: Entry[] = [];
-  /** Of each clock: its entry, its phase, its speed, and the rate per second at which the phase ends. */
+  /** For each clock: its entry, phase and speed, and the rate per second at which the phase ends. */
   readonly entryOf: number[] = [];
   readonly phaseOf: number[] = [];
   readonly speedOf: number[] = [];
@@ -38,7 +38,7 @@ export class Clocks {
     this.known = activities.map(() => new Map<Law, number>());
   }
 
-  /** The entry of a law of an activity. */
+  /** Returns the entry index of an activity's distribution, adding it if new. */
   entry(activity: number, law: Law): number {
     const known = this.known[activity]!.get(law);
     if (known !== undefined) return known;
@@ -52,7 +52,7 @@ export class Clocks {
     return entry;
   }
 
-  /** The clock of an entry in a phase, ageing at a speed. */
+  /** Returns the id of the clock for an entry, phase and aging speed. */
   clock(entry: number, phase: number, speed: number): number {
     this.word[0] = entry;
     this.word[1] = phase;
@@ -67,25 +67,25 @@ export class Clocks {
     return clock;
   }
 
-  /** The same clock at another speed. */
+  /** Returns the clock with the same entry and phase at another speed. */
   atSpeed(clock: number, speed: number): number {
     return this.clock(this.entryOf[clock]!, this.phaseOf[clock]!, speed);
   }
 
-  /** The clock when its phase ends; STILL when the activity ends with it. */
+  /** Returns the clock that follows when the phase ends, or `ACTIVITY_NOT_PENDING` if the activity completes. */
   next(clock: number): number {
     const entry = this.entryOf[clock]!;
     const phase = this.entries[entry]!.standIn.phases.next[this.phaseOf[clock]!]!;
     return phase < 0 ? STILL : this.clock(entry, phase, this.speedOf[clock]!);
   }
 
-  /** How many phases the law of an entry has under another choice. */
+  /** Returns the number of phases that an entry's distribution would have under other settings. */
   phasesWith(entry: number, choice: PhaseChoice, found?: Found): number {
     const { activity, law } = this.entries[entry]!;
     return standIn(law, this.activities[activity]!.name, choice, found).phases.rates.length;
   }
 
-  /** The laws that something stands in for, each once. */
+  /** Lists the approximated distributions, once per activity and kind. */
   approximations(): Approximation[] {
     const list = this.entries.flatMap(({ activity, law, standIn: { by, ageless = false } }) => {
       const { name, clock = false } = this.activities[activity]!;

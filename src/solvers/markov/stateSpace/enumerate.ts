@@ -11,7 +11,7 @@ import { Steps } from "./steps.js";
 import { type ChainOptions, isSurelyLarger } from "./stroll.js";
 import { type Numbering, numbering, type Stored, Walker } from "./walker.js";
 
-/** Thrown when a chain would be larger than allowed. */
+/** Thrown when a Markov chain would exceed the limit on states. */
 export class TooManyStates extends TooMuch {
   constructor(limit: number, forecast: number | null) {
     const size =
@@ -22,7 +22,9 @@ export class TooManyStates extends TooMuch {
   }
 }
 
-/** Thrown when its states are few, but so wide, or each left in so many ways, that nobody waits until they are found. */
+/**
+ * Thrown when the states are few, but so large or with so many transitions that generating them would take too long.
+ */
 class TooMuchToWalk extends TooManyStates {
   constructor(limit: number) {
     super(limit, null);
@@ -31,7 +33,7 @@ class TooMuchToWalk extends TooManyStates {
   }
 }
 
-/** Thrown when nobody waits any longer. */
+/** Thrown when the time limit expires during generation. */
 class NoTimeLeft extends TooManyStates {
   constructor(limit: number, found: number) {
     super(limit, null);
@@ -39,7 +41,7 @@ class NoTimeLeft extends TooManyStates {
   }
 }
 
-/** A number of which only the size is known, in words a person can read. */
+/** Formats a rough count with two significant digits. */
 function rounded(states: number): string {
   return states < 1e12 ? String(Number(states.toPrecision(2))) : "10¹² or more";
 }
@@ -47,39 +49,46 @@ function rounded(states: number): string {
 export interface EnumerateOptions extends ChainOptions {
   readonly maxStates?: number;
   /**
-   * True: only the states that one fault leads to before anything is mended.
-   * No chain to be solved, but enough for what one fault takes down.
+   * If true, generates only the states that one fault leads to before any repair. The result cannot be solved, but
+   * shows what a single fault takes down.
    */
   readonly oneFault?: boolean;
-  /** Told now and then how many states have been followed, and how many are known so far. */
+  /** Called periodically with the number of states expanded and the number discovered so far. */
   readonly progress?: (done: number, known: number) => void;
 }
 
 const DEFAULT_MAX_STATES = 300_000;
-/** Cells that may be gone through to find a chain: half a second of them, and more for each state that is allowed. */
+/**
+ * Budget of cells to process while generating a chain: about half a second's worth, plus an allowance per permitted
+ * state.
+ */
 const WALKED = { least: 2e7, each: 1e4 } as const;
-/** Cells that may be stored: a fifth of a gigabyte, or twice that. */
+/** Limit on stored cells: 0.2 GB, or twice that with 32-bit cells. */
 const MOST_STORED = 1e8;
-/** States from which on it pays to look whether there are too many. */
+/** Number of states from which it is worth estimating whether the chain is too large. */
 const MANY = 10_000;
 
 /**
- * The enumerate reading: every pending activity is an edge of a Markov chain, a branch is walked all ways, immediate
- * activities are carried out on the spot, and states that differ only in which of equal nodes is which are one.
- * Of clusters it knows only that what is lost and back at the same moment was not lost: a model's layout says what may be swapped.
+ * Generates a model's continuous-time Markov chain by state-space exploration. Every pending activity becomes an edge,
+ * every branch of a choice is followed, immediate activities are executed in place, and states that differ only by a
+ * permutation of identical nodes are lumped (the model's layout says which members are interchangeable). Its only
+ * knowledge of clusters is that a service lost and restored at the same instant was not lost.
  */
 export function enumerate<W extends World>(model: Model<W>, options: EnumerateOptions = {}): Chain {
   refuseIfHopeless(model, options);
   return new Explorer(model, options).explore();
 }
 
-/** A chain, and about how many states it would have with other stand-ins of laws. */
+/** A Markov chain, and an estimate of its size under other phase-type approximations. */
 export interface Forecasting {
   readonly chain: Chain;
   statesWith(standIns: Found): number;
 }
 
-/** The same, of which more may be asked. */
+/**
+ * Generates a Markov chain like `generateMarkovChain`, and also returns a function that forecasts its size with more
+ * phases.
+ */
 export function enumerateToForecast<W extends World>(model: Model<W>, options: EnumerateOptions = {}): Forecasting {
   refuseIfHopeless(model, options);
   const explorer = new Explorer(model, options);
@@ -89,7 +98,7 @@ export function enumerateToForecast<W extends World>(model: Model<W>, options: E
   };
 }
 
-/** Counts, before phases multiply the states of a chain, about how many there will be. */
+/** Estimates the number of states before phases multiply them, and throws if it is far above the limit. */
 function refuseIfHopeless<W extends World>(model: Model<W>, options: EnumerateOptions): void {
   const { phases = {}, maxStates = DEFAULT_MAX_STATES } = options;
   if (Object.keys(phases).length === 0) return;
@@ -109,9 +118,9 @@ class Explorer<W extends World> {
   private readonly canon: Canon;
   private readonly walker: Walker<W>;
   private readonly maxStates: number;
-  /** Cells that may still be gone through. */
+  /** Remaining budget of cells to process. */
   private left: number;
-  /** Of each state its cells and its clocks, `width` integers in all. */
+  /** The cells and clocks of each state, `width` integers per state. */
   private stored: Stored = new Int16Array(1 << 12);
   private readonly width: number;
   private states = 0;
@@ -124,11 +133,11 @@ class Explorer<W extends World> {
   private stepOf = new Int32Array(1 << 10);
   private edges = 0;
   private readonly steps: Steps;
-  /** The state whose edges are being found; −1 before the first. */
+  /** The state being expanded; −1 before the first. */
   private from = -1;
-  /** Rate per second at which the activity being followed moves on, in all its alike members together. */
+  /** Rate per second at which the current activity advances, summed over its equivalent members. */
   private leaving = 0;
-  /** The law under which it does. */
+  /** The clock-table entry (distribution) of the current activity. */
   private entry = -1;
   private readonly leaders: number[] = [];
   private readonly many: number[] = [];
@@ -177,7 +186,7 @@ class Explorer<W extends World> {
     };
   }
 
-  /** Says at once what would be found out only after all that is allowed had been walked. */
+  /** Fails early if a size estimate shows that generation would exceed its limits. */
   private refuseIfLarger(): void {
     const { model, options, maxStates } = this;
     const room = Math.floor(MOST_STORED / this.width);
@@ -185,13 +194,13 @@ class Explorer<W extends World> {
     throw maxStates <= room ? new TooManyStates(maxStates, null) : new TooMuchToWalk(maxStates);
   }
 
-  /** Levels, causes and components, in the order in which they are measured. */
+  /** Returns the names of the rewards, causes and components, in the order in which they are measured. */
   private levelNames(): string[] {
     const { levels, causes, components = [] } = this.model;
     return [...levels, ...causes, ...components.map((_, c) => componentLevel(c))];
   }
 
-  /** About how many states these would be with phases. */
+  /** Estimates the number of states that this chain would have with the given phases. */
   statesWith(choice: PhaseChoice, standIns?: Found): number {
     const { canon, clocks, walker } = this;
     const phases = clocks.entryOf.map((entry) => clocks.phasesWith(entry, choice, standIns));
@@ -204,7 +213,7 @@ class Explorer<W extends World> {
     return total;
   }
 
-  /** Finds the edges of a state: one walk for all pending activities that are alike. */
+  /** Generates the edges of a state, exploring one representative of each set of equivalent pending activities. */
   private expand(s: number): void {
     this.from = s;
     this.findLeaders(s);
@@ -221,13 +230,16 @@ class Explorer<W extends World> {
     this.firstEdge[s + 1] = this.edges;
   }
 
-  /** Clocks strike the new world alone; after that only what is done by itself counts. */
+  /** In single-fault mode, failure clocks fire only in the initial state; after that only automatic reactions do. */
   private isOfOneFault(id: number, state: number): boolean {
     const { clock = false, reaction = false } = this.model.activities[this.numbers.kindOf[id]!]!;
     return state === 0 ? clock || reaction : reaction;
   }
 
-  /** The activities that can end in a state, one of each that are alike, and how many it stands for. */
+  /**
+   * Finds one representative of each set of equivalent activities that can complete in a state, and the size of each
+   * set.
+   */
   private findLeaders(s: number): void {
     const { walker, canon, leaders, many, numbers } = this;
     walker.load(this.stored, s * this.width);
@@ -257,7 +269,9 @@ class Explorer<W extends World> {
     return i;
   }
 
-  /** A walk has ended: its state is numbered, and the way to it is an edge, or more of one. */
+  /**
+   * Called for each outcome: assigns the resulting state an id, and adds an edge to it or increases that edge's rate.
+   */
   private arrive(probability: number): void {
     const { walker } = this;
     this.left -= this.width;
@@ -270,7 +284,9 @@ class Explorer<W extends World> {
     if (to !== this.from) this.addEdge(to, rate, this.steps.numberOf(this.entry, walker.choices));
   }
 
-  /** What strikes several nodes of one service at once is one disruption, and what is done by plan is none. */
+  /**
+   * A fault that hits several nodes of one service at once counts as one disruption, and planned work counts as none.
+   */
   private counts(mark: number, at: number): boolean {
     if (mark < Mark.DISRUPTED || mark >= Mark.DATA_LOST) return true;
     const { marks } = this.walker;
@@ -312,7 +328,7 @@ class Explorer<W extends World> {
     this.states++;
   }
 
-  /** Half the room does for nearly all worlds; one that needs more gets it. */
+  /** Stores values in 16 bits, which suffices for nearly all worlds, and switches to 32 bits when one does not fit. */
   private keep(values: Int32Array, at: number): void {
     const { stored } = this;
     for (let i = 0; i < values.length; i++) {

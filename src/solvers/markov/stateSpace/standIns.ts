@@ -8,23 +8,33 @@ import {
   restOfPhases,
 } from "../../../kernel/distributions/phases.js";
 
-/** How laws that are not exponential are replaced, by name of the activity: a number of Erlang phases, or "match" for two moments. */
+/**
+ * How non-exponential distributions are approximated, by activity name: a number of Erlang phases, or "match" for a
+ * two-moment fit.
+ */
 export type PhaseChoice = Readonly<Record<string, number | "match">>;
 
+/** The phase-type distribution that represents another distribution in a Markov chain. */
 export interface StandIn {
   readonly phases: Phases;
-  /** Undefined when the stand-in is the law itself. */
+  /** Describes the approximation; undefined if the phases are exact. */
   readonly by?: string;
-  /** True when the stand-in forgets the age that the law goes by. */
+  /** True if the approximation is memoryless although the distribution depends on age. */
   readonly ageless?: boolean;
 }
 
-/** Stand-ins found for single laws, for those whose activity has no choice of its own. */
+/**
+ * Phase-type substitutes fitted to individual distributions. They apply to activities that have no explicit setting.
+ */
 export type Found = ReadonlyMap<Law, StandIn>;
 
-/** Phases that stand in for a law of the named activity. Without a choice: exponential with the same mean. */
+/**
+ * Returns the phases that represent a distribution of the named activity in the chain. The default is an exponential
+ * with the same mean.
+ */
 export function standIn(law: Law, activity: string, choice: PhaseChoice, found?: Found): StandIn {
-  // For the rest of a law stands the rest of what stands for that law, so that a chain too is met at any moment alike.
+  // Represent an equilibrium distribution by the equilibrium of its base's substitute, so that the chain is also
+  // observed at a random moment.
   if (law.restOf) {
     const whole = standIn(law.restOf, activity, choice, found);
     return { ...whole, phases: restOfPhases(whole.phases) };

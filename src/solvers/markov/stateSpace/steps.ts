@@ -3,13 +3,13 @@ import { Words } from "../../../kernel/words.js";
 import type { Step } from "./chain.js";
 import type { Clocks } from "./clocks.js";
 
-/** Numbers the kinds of edges of a chain: by the law that ends and by the way its choices go. */
+/** Interns the kinds of edges of a chain, by the distribution that ends and the outcomes of the choices. */
 export class Steps {
   readonly list: Step[] = [];
   private readonly words = new Words();
   private readonly weights: number[] = [];
   private word = new Int32Array(16);
-  /** Of each law the step that meets no choice, once there is one: most do not. */
+  /** For each entry, the cached kind that involves no choice, which is the common case. */
   private readonly plain: (number | undefined)[] = [];
 
   constructor(
@@ -17,7 +17,7 @@ export class Steps {
     private readonly clocks: Clocks,
   ) {}
 
-  /** @param choices number, branch taken and its weight of each choice met, one after another */
+  /** @param choices a flat list of triples: choice index, branch taken, and its weight. */
   numberOf(entry: number, choices: readonly number[]): number {
     if (choices.length > 0) return this.find(entry, choices);
     this.plain[entry] ??= this.find(entry, choices);

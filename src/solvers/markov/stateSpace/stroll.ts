@@ -6,28 +6,32 @@ import { Clocks, STILL } from "./clocks.js";
 import type { Found, PhaseChoice } from "./standIns.js";
 import { numbering, Walker } from "./walker.js";
 
-/** What a chain is made of beside its model, and how long one waits for it. */
+/** The settings besides the model that determine a chain, and a way to interrupt its generation. */
 export interface ChainOptions {
   readonly phases?: PhaseChoice;
-  /** Stand-ins of laws whose activity has no such choice. */
+  /** Phase-type substitutes for distributions whose activity is not listed in `phases`. */
   readonly standIns?: Found;
-  /** Asked now and then; false: there is no chain, as the time is over. */
+  /** Polled periodically; returning false aborts generation because time has run out. */
   readonly goOn?: (() => boolean) | undefined;
 }
 
-/** Steps of a stroll. */
+/** Number of steps in one random walk. */
 const STEPS = 500;
-/** New states in a stroll below which the chain may well be small enough. */
+/** If a walk finds fewer new states than this, the chain may well be small enough. */
 const FEW = STEPS / 5;
-/** Strolls from which the bound is believed: one that strays into a corner of its own meets many states that no other does. */
+/**
+ * Number of walks before the bound is trusted. One walk that strays into a remote region visits many states that no
+ * other does.
+ */
 const ENOUGH = 30;
 
 /**
- * Whether a chain has more than `most` states, where that shows soon. Strolls from the same beginning meet new states far sooner than
- * following all ways out of each does, and how often they meet the same ones tells how many there are that none has met. If t strolls
- * each meet a state with a chance p of its own, states are expected to be met by none Σ(1 − p)^t, by one tΣp(1 − p)^(t−1) and by two
- * t(t − 1)/2 Σp²(1 − p)^(t−2); by Cauchy and Schwarz the first is at least (1 − 1/t) once²/(2 twice), which is Chao's lower bound of
- * 1987. It has to be passed by three standard errors. False says nothing.
+ * Returns true if random walks quickly show that a chain has more than `max` states; false is inconclusive. Walks from
+ * the initial state find new states much faster than exhaustive search, and their overlap indicates how many remain
+ * unseen (capture–recapture). If each of t walks visits a state with that state's probability p, the expected numbers
+ * of states visited by no walk, one and two are Σ(1 − p)^t, tΣp(1 − p)^(t−1) and t(t − 1)/2 Σp²(1 − p)^(t−2). By
+ * Cauchy–Schwarz the first is at least (1 − 1/t) once²/(2 twice), which is Chao's lower bound (1987). It must exceed
+ * the limit by three standard errors.
  */
 export function isSurelyLarger<W extends World>(model: Model<W>, options: ChainOptions, most: number): boolean {
   const numbers = numbering(model);
@@ -37,7 +41,7 @@ export function isSurelyLarger<W extends World>(model: Model<W>, options: ChainO
   chance.seed(1, 2, 3, 4);
   const oneOf = (count: number): number => Math.floor(chance.uniform() * count);
 
-  /** By state: how many strolls met it, and the last of them. */
+  /** For each state, the number of walks that visited it and the last one that did. */
   const strolls: number[] = [];
   const last: number[] = [];
   let [stroll, once, twice] = [0, 0, 0];
@@ -62,7 +66,10 @@ export function isSurelyLarger<W extends World>(model: Model<W>, options: ChainO
     next.set(walker.clocks, cells);
   });
   const cells = walker.world.cells.length;
-  /** Where a stroll is, and where it goes from there: any of the ways in which what ends there can end. */
+  /**
+   * The walk's current state and its successor, which is chosen uniformly among the outcomes of the completing
+   * activity.
+   */
   const here = new Int32Array(cells + walker.clocks.length);
   const next = new Int32Array(here.length);
   const pending: number[] = [];

@@ -7,10 +7,12 @@ import { type Clocks, STILL } from "./clocks.js";
 
 const IMMEDIATE_LIMIT = 100_000;
 
-/** States one after another, each its cells and then its clocks. */
+/** States stored consecutively, each as its cells followed by its clocks. */
 export type Stored = Int16Array | Int32Array;
 
-/** Every activity of a model has a number: those of one kind stand together, one for each member of its group. */
+/**
+ * Assigns an id to every activity instance of a model. Those of one kind are consecutive, one per member of its group.
+ */
 export interface Numbering {
   readonly firstOf: Int32Array;
   readonly kindOf: Int32Array;
@@ -27,17 +29,21 @@ export function numbering({ activities, layout }: Model): Numbering {
 }
 
 /**
- * Carries out one activity in every way its branches allow, and tells where each way arrives: in `world` and `clocks`,
- * with `marks` on the way, at the given probability. A script holds the branches taken so far on a walk.
+ * Executes one activity once for every combination of branches, and reports each outcome with its probability. The
+ * resulting state is in `world` and `clocks`, and the emitted marks in `marks`. A script lists the branches to take in
+ * one execution.
  */
 export class Walker<W extends World> implements Declare {
   readonly world: W;
-  /** The clock pending for each activity, or STILL. */
+  /** The pending clock of each activity, or `ACTIVITY_NOT_PENDING`. */
   readonly clocks: Int32Array;
-  /** The marks emitted on the way, but for a loss that is made good at the same moment, and whom they are about. */
+  /** The marks emitted in this execution and their subjects. A loss that is restored at the same instant is omitted. */
   readonly marks: number[] = [];
   private readonly marked: number[] = [];
-  /** The choices met on the way that could have gone another way: number, branch taken and its weight, one after another. */
+  /**
+   * The choices of this execution that had alternatives, as a flat list of triples: choice index, branch taken, and its
+   * weight.
+   */
   readonly choices: number[] = [];
   private readonly immediates: number[] = [];
   private script: readonly number[] = [];
@@ -56,7 +62,7 @@ export class Walker<W extends World> implements Declare {
     this.clocks = new Int32Array(numbers.kindOf.length).fill(STILL);
   }
 
-  /** Every way a new world can begin. */
+  /** Enumerates the possible initial states of a new world. */
   begin(): void {
     const { cells } = this.world;
     const before = new Int16Array(cells.length + this.clocks.length);
@@ -65,7 +71,10 @@ export class Walker<W extends World> implements Declare {
     this.walk(before, 0, () => this.model.begin(this.world, this));
   }
 
-  /** Every way activity `id` of the state at states[at] can move on: to clock `next`, or, when that is STILL, to its end. */
+  /**
+   * Enumerates the outcomes when activity `id` of the state at `states[at]` advances to clock `next`, or completes if
+   * that is `ACTIVITY_NOT_PENDING`.
+   */
   leave(states: Stored, at: number, id: number, next: number): void {
     this.walk(states, at, () => {
       if (next === STILL) this.fire(id);
@@ -73,7 +82,7 @@ export class Walker<W extends World> implements Declare {
     });
   }
 
-  /** Puts a stored state before us: cells, then clocks. */
+  /** Loads a stored state: its cells, then its clocks. */
   load(states: Stored, at: number): void {
     const { cells } = this.world;
     const { clocks } = this;
@@ -113,7 +122,7 @@ export class Walker<W extends World> implements Declare {
     return taken;
   }
 
-  /** Of members that are alike it only matters how many are drawn: as many ways as there are members, not as there are sets of them. */
+  /** Among equivalent members only the number selected matters, so n members give n + 1 outcomes instead of 2ⁿ. */
   draw(choice: number, subjects: readonly number[], probability: number): readonly number[] {
     const { group } = this.model.choices[choice]!;
     this.canon.lookAt(this.world.cells, this.clocks);
@@ -171,7 +180,9 @@ export class Walker<W extends World> implements Declare {
     this.model.fire(this.numbers.kindOf[id]!, this.numbers.subjectOf[id]!, this.world, this);
   }
 
-  /** Takes the branch the script says, or the first possible one, and notes the others for later walks. */
+  /**
+   * Takes the branch given by the script, or else the first possible one, and queues the others for later executions.
+   */
   private branch(weights: readonly number[]): number {
     const first = firstPossible(weights);
     if (weights[first] === 1) return first;
@@ -186,7 +197,7 @@ export class Walker<W extends World> implements Declare {
   }
 }
 
-/** The probabilities of 0, 1 … `count` successes, each trial having the same. */
+/** Returns the binomial probabilities of 0, 1 … `count` successes. */
 function binomial(count: number, probability: number): number[] {
   let weights = [1];
   for (let trial = 0; trial < count; trial++)

@@ -2,24 +2,24 @@ import type { Law } from "../../../kernel/distributions/law.js";
 import { DOWN } from "../../../kernel/model.js";
 import { type Chain, levelVector, type Step } from "../stateSpace/chain.js";
 
-/** A clock that strikes under its law, or a choice in which something does not work. */
+/** A basic event of a cut set: a failure clock that fires, or a choice in which something fails to work. */
 export type Fault = { readonly activity: string; readonly law: Law } | { readonly choice: string };
 
-/** Faults that together take the service down. */
+/** A set of faults that together take the service down. */
 export interface CutSet {
   readonly faults: readonly Fault[];
   /**
-   * `lasting`: down still when all has been done that is done by itself, until something is repaired or someone acts;
-   * `gap`: down only until the reaction to the fault (detection, takeover) is over.
+   * `lasting`: still down after all automatic reactions, until a repair or an operator action. `gap`: down only until
+   * the reaction to the fault (detection, failover) completes.
    */
   readonly outage: "lasting" | "gap";
 }
 
 /**
- * The single faults that can take the service down, and the pairs that can do so lastingly though neither does alone;
- * beginning with everything new. Nothing is mended meanwhile; the second fault may strike at any moment after the
- * first. What does not work then, such as a takeover, is a fault of its own. Faults of equal
- * members have one name, so that a pair may hold a name twice.
+ * Finds the minimal cut sets of order one and two, starting from the state in which everything is new: single faults
+ * that can take the service down, and pairs that cause a lasting outage although neither does alone. No repair happens
+ * meanwhile, and the second fault may occur at any time after the first. A reaction that fails, such as a failover,
+ * counts as a fault of its own. Faults of identical members share a name, so a pair may contain one name twice.
  */
 export function cutSets(chain: Chain): CutSet[] {
   const faults = faultsOf(chain.steps);
@@ -33,7 +33,7 @@ export function cutSets(chain: Chain): CutSet[] {
 
 interface Faults {
   readonly all: readonly Fault[];
-  /** For each step of the chain the numbers of the faults it is: none for one that goes as hoped. */
+  /** For each kind of transition, the indices of the faults it involves; empty if nothing fails. */
   readonly ofStep: readonly (readonly number[])[];
 }
 
@@ -60,7 +60,10 @@ interface Found {
   outage: CutSet["outage"];
 }
 
-/** Follows up to `most` faults and the reactions to them through the chain; returns the sets that take the service down. */
+/**
+ * Follows up to `max` faults and the reactions to them through the chain, and returns the sets that take the service
+ * down.
+ */
 function follow(chain: Chain, { ofStep }: Faults, most: number): Found[] {
   const down = levelVector(chain, DOWN);
   const found = new Map<string, Found>();
@@ -86,7 +89,7 @@ function follow(chain: Chain, { ofStep }: Faults, most: number): Found[] {
   );
 }
 
-/** A set that can lead to either is called by the worse. */
+/** Records a cut set. One that can lead to either kind of outage is classified as the worse. */
 function note(found: Map<string, Found>, set: readonly number[], outage: CutSet["outage"]): void {
   const known = found.get(String(set));
   if (!known) found.set(String(set), { set, outage });

@@ -4,20 +4,24 @@ import { recurrentStates } from "./recurrent.js";
 import { longRunMean } from "./steadyState.js";
 import { untilReturn } from "./untilReturn.js";
 
-/** By how many per cent a long-run mean rises when a parameter of the chain rises by one per cent: d ln mean / d ln parameter. */
+/**
+ * The percentage change of a steady-state mean per one percent increase of each parameter: d ln mean / d ln parameter.
+ */
 export interface Elasticities {
-  /** To the mean of each law of each activity, all its phases being stretched alike. */
+  /** Elasticity with respect to the mean of each activity's distribution, with all its phases scaled equally. */
   readonly laws: readonly { readonly activity: string; readonly law: Law; readonly elasticity: number }[];
-  /** To the probability that a choice fails, where that is the same in every state. */
+  /**
+   * Elasticity with respect to the probability that a choice fails, for choices where it is the same in every state.
+   */
   readonly choices: readonly { readonly choice: string; readonly probability: number; readonly elasticity: number }[];
 }
 
 /**
- * Elasticities of the long-run mean U of a level ≥ 0. When the rate of edge s → t changes by dq, U changes by
- * πₛ dq (hₜ − hₛ), where hₛ is what state s earns beyond U until the chain comes back to its first state: the earnings
- * gₛ less U times the duration dₛ (perturbation of Markov chains: P. J. Schweitzer, "Perturbation theory and finite Markov chains", J. Appl. Prob., 1968). One
- * subtraction a figure, of numbers that differ widely where U is small, so that nothing is lost. Null when the mean is 0 or
- * sweeps do not settle.
+ * Computes the elasticities of the steady-state mean U of a reward ≥ 0. When the rate of edge s → t changes by dq, U
+ * changes by πₛ dq (hₜ − hₛ). The relative value hₛ is the reward gₛ accumulated from s until the chain returns to its
+ * first state, minus U times the duration dₛ (P. J. Schweitzer, "Perturbation theory and finite Markov chains", J.
+ * Appl. Prob., 1968). Each value needs one subtraction, of numbers that differ widely when U is small, so no precision
+ * is lost. Returns null if the mean is 0 or the iteration does not converge.
  */
 export function elasticities(chain: Chain, pi: Float64Array, level: Float64Array): Elasticities | null {
   const mean = longRunMean(pi, level);
@@ -32,7 +36,10 @@ export function elasticities(chain: Chain, pi: Float64Array, level: Float64Array
   return { laws: lawElasticities(chain.steps, worth), choices: choiceElasticities(chain.steps, worth) };
 }
 
-/** What each state that lasts earns of a level beyond its long-run mean until the chain comes back to the first: hₛ. */
+/**
+ * Returns the relative value hₛ of each recurrent state: the reward it accumulates in excess of the steady-state mean
+ * until the chain returns to its first state.
+ */
 export function excessOf(chain: Chain, level: Float64Array, mean: number): Float64Array | null {
   const kept = recurrentStates(chain);
   const lasting = within(chain, kept);
@@ -47,7 +54,7 @@ export function excessOf(chain: Chain, level: Float64Array, mean: number): Float
   return all;
 }
 
-/** A law that lasts longer makes all its edges slower in proportion. */
+/** Scaling a distribution's mean slows all of its edges in proportion. */
 function lawElasticities(steps: readonly Step[], worth: Float64Array): Elasticities["laws"] {
   const found: { activity: string; law: Law; elasticity: number }[] = [];
   for (const [i, { activity, law }] of steps.entries()) {
@@ -58,7 +65,9 @@ function lawElasticities(steps: readonly Step[], worth: Float64Array): Elasticit
   return found;
 }
 
-/** With probability p to fail: the edges of that way grow by dp/p, those of the other shrink by dp/(1 − p). */
+/**
+ * For failure probability p, the edges of the failing branch grow by dp/p and those of the other shrink by dp/(1 − p).
+ */
 function choiceElasticities(steps: readonly Step[], worth: Float64Array): Elasticities["choices"] {
   const names = new Set(steps.flatMap(({ choices }) => choices.map(({ choice }) => choice)));
   return [...names].flatMap((choice) => {

@@ -1,9 +1,9 @@
 import type { Transitions } from "../stateSpace/chain.js";
 
 /**
- * Long-run probability of each state of a chain that comes back to all of them, by the elimination of Grassmann,
- * Taksar and Heyman (Operations Research 33(5), 1985): it never subtracts, so each probability keeps its full relative
- * accuracy however small it is. Its work is cubic at worst, its memory square.
+ * Returns the stationary distribution of an irreducible chain by GTH elimination (Grassmann, Taksar and Heyman,
+ * Operations Research 33(5), 1985). It never subtracts, so each probability keeps full relative accuracy however small
+ * it is. Time is cubic at worst, and memory quadratic.
  */
 export function byElimination(chain: Transitions): Float64Array {
   const n = chain.states;
@@ -21,7 +21,10 @@ export function byElimination(chain: Transitions): Float64Array {
   return pi.map((share) => share / total);
 }
 
-/** Folds state k into the states below it; rates[i][k] is left as what enters k from i, relative to what leaves it. */
+/**
+ * Eliminates state k into the lower-numbered states. `rates[i][k]` is left as the rate from i into k divided by k's
+ * exit rate.
+ */
 function eliminate(rates: Float64Array[], k: number): void {
   const row = rates[k]!;
   let leaving = 0;

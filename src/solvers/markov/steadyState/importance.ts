@@ -1,22 +1,25 @@
 import type { Model } from "../../../kernel/model.js";
 import { type Chain, componentLevel, levelVector } from "../stateSpace/chain.js";
 
-/** What one component has to do with the service being down, in the long run. */
+/** The contribution of one component to steady-state unavailability. */
 export interface Importance {
   readonly component: string;
-  /** The way it fails; null for all of them together. */
+  /** The failure mode; null for all modes together. */
   readonly fault: string | null;
   readonly count: number;
-  /** Share of the time that one of them has failed so. */
+  /** The fraction of time that one unit is failed in this mode. */
   readonly failed: number;
-  /** P(down | it has failed so) − P(down | it works): Birnbaum's measure where components fail and are mended by themselves. */
+  /**
+   * P(down | failed in this mode) − P(down | working). This is the Birnbaum importance if components fail and are
+   * repaired independently.
+   */
   readonly birnbaum: number;
 }
 
 /**
- * Birnbaum importance of one component of each kind, for a level between 0 and 1: how much more the service is down
- * while the component has failed than while it works. Components depend on one another here (crews, takeovers), so both
- * are conditional shares of time. Those that never fail, or never work, have none.
+ * Computes the Birnbaum importance of one unit of each component, for a reward between 0 and 1: how much more the
+ * service is down while the unit is failed than while it works. Components are dependent here (through crews and
+ * failovers), so both are conditional fractions of time. Components that never fail or never work are omitted.
  */
 export function importances(chain: Chain, pi: Float64Array, model: Model, down: Float64Array): Importance[] {
   const components = model.components ?? [];
@@ -43,7 +46,10 @@ function sumOf(vectors: readonly Float64Array[]): Float64Array {
   return vectors[0]!.map((_, s) => vectors.reduce((sum, vector) => sum + vector[s]!, 0));
 }
 
-/** Share of the time that one of `count` members is among those counted, and that it is and the level holds. */
+/**
+ * Returns the fraction of time that a given one of `count` units is among those counted, and the same fraction weighted
+ * by the reward.
+ */
 function totals(pi: Float64Array, level: Float64Array, counted: Float64Array, count: number) {
   let [time, down] = [0, 0];
   for (let s = 0; s < pi.length; s++) {

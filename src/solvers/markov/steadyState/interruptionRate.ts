@@ -7,7 +7,7 @@ interface Clock {
   readonly perSecond: number;
 }
 
-/** Of choices the likeliest way, and nothing else. */
+/** A scheduler that ignores all declarations and takes the most likely branch of each choice. */
 const DEAF: Declare = {
   start() {},
   cancel() {},
@@ -17,8 +17,8 @@ const DEAF: Declare = {
 };
 
 /**
- * How often, a second, a model that is as new is taken down by one thing: the rates, 1/mean life, of all clocks that run in it and
- * whose end does that, at once or by what it sets off. It lets each of them end once, and looks.
+ * Returns the rate per second at which a single event takes down an as-new model: the sum of 1/mean over all running
+ * clocks whose expiry causes an outage, directly or through an activity it starts. It fires each clock once and checks.
  */
 export function interruptionRate(model: Model): number {
   const world = model.newWorld();

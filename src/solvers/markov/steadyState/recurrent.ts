@@ -2,9 +2,9 @@ import { getOrCompute } from "../../../kernel/remembered.js";
 import type { Transitions } from "../stateSpace/chain.js";
 
 /**
- * The states that a chain which begins in state 0 visits for ever, in their order: those reached from state 0 that can
- * be reached again from everywhere they lead to.
- * @throws Error when there are two such sets: a long run then depends on chance and has no single value.
+ * Returns, in order, the recurrent states of a chain that starts in state 0: the closed communicating class that it
+ * ends up in.
+ * @throws Error if there are several such classes, since the steady state then depends on chance.
  */
 export function recurrentStates(chain: Transitions): number[] {
   const component = components(chain);
@@ -25,8 +25,8 @@ export function recurrentStates(chain: Transitions): number[] {
 }
 
 /**
- * Strongly connected components of what is reached from state 0, by Tarjan's algorithm (SIAM J. Comput. 1(2), 1972),
- * without recursion; −1 elsewhere. Edges lead to components of lower numbers.
+ * Returns the strongly connected component of each state reachable from state 0, and −1 for the others, by an iterative
+ * form of Tarjan's algorithm (SIAM J. Comput. 1(2), 1972). Edges between components lead to lower numbers.
  */
 export function components(chain: Transitions): Int32Array {
   const component = new Int32Array(chain.states).fill(-1);

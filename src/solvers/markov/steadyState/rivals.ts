@@ -6,21 +6,22 @@ import { type Chain, leavingRates } from "../stateSpace/chain.js";
 import { excessOf } from "./elasticity.js";
 import { longRunMean } from "./steadyState.js";
 
-/** What a law that an exponential one stands in for has to do with a long-run mean. */
+/** How much a steady-state mean depends on the shape of a distribution that was approximated as exponential. */
 export interface Rivalled {
   readonly law: Law;
   readonly activity: string;
-  /** Rate per second at which faults strike while it runs, and any can. */
+  /** The rate per second at which faults occur while the distribution is running and a fault is possible. */
   readonly rate: number;
-  /** By what share of itself the mean would be more, about, if the law were itself. */
+  /** The approximate relative change of the mean if the true distribution were used. */
   readonly moves: number;
 }
 
 /**
- * The laws among those given that matter for the long-run mean of a level, the one that does most first. With an exponential
- * law of the same mean what is left when something else happens is always the mean again; with the law itself it is longer or
- * shorter, by a share that depends on how soon that happens. What that is worth at each such moment is what the level earns in
- * the state until the law ends, so that one solution of the chain tells it for all laws, to first order.
+ * Ranks the given distributions by how much their shape affects the steady-state mean of a reward, largest first. With
+ * an exponential of the same mean, the residual life when a competing event occurs always equals the mean. With the
+ * true distribution it is longer or shorter, by a fraction that depends on the competing rate. Each such event is
+ * weighted by the reward accumulated until the distribution ends, so one solution of the chain gives the first-order
+ * effect for all distributions.
  */
 export function rivalled(chain: Chain, pi: Float64Array, level: Float64Array, laws: ReadonlySet<Law>): Rivalled[] {
   const mean = longRunMean(pi, level);
@@ -38,10 +39,16 @@ export function rivalled(chain: Chain, pi: Float64Array, level: Float64Array, la
     .sort((a, b) => Math.abs(b.moves) - Math.abs(a.moves));
 }
 
-/** Rates are told apart by eighths of a power of e, which is closer than a first order is. */
+/**
+ * Rates are rounded to steps of 1/8 in their natural logarithm, which is finer than the first-order approximation
+ * needs.
+ */
 const APART = 8;
 
-/** By what share more than its mean is left of a law on average, when something that comes at a rate is there before its end. */
+/**
+ * Returns a function from a competing event's rate to the fraction by which the mean residual life exceeds the mean,
+ * given that the event occurs first.
+ */
 function longerLeft(law: Law): (rate: number) => number {
   const longer = remembered((power: number) => {
     const about = exp(power / APART);
@@ -50,7 +57,10 @@ function longerLeft(law: Law): (rate: number) => number {
   return (rate) => longer(Math.round(APART * log(rate)));
 }
 
-/** How often a fault strikes while a law runs, and what the level earns more a second as the law is not exponential. */
+/**
+ * Returns the rate of faults while a distribution runs, and the extra reward per second due to its not being
+ * exponential.
+ */
 function strikes(chain: Chain, pi: Float64Array, excess: Float64Array, leaving: Float64Array, law: Law) {
   const { states, firstEdge, target, rate, steps, stepOf } = chain;
   const ending = new Float64Array(states);
@@ -81,11 +91,11 @@ function strikes(chain: Chain, pi: Float64Array, excess: Float64Array, leaving: 
   return { rate: faults / time, worth };
 }
 
-/** Sweeps that settle a sum of which two digits are wanted. */
+/** Limit on the sweeps for a sum of which two digits are needed. */
 const MOST_SWEEPS = 200;
 const ENOUGH = 1e-3;
 
-/** What is added up, from each state in which a law runs, until it ends; 0 for the others. */
+/** Returns the value accumulated until the distribution ends, from each state in which it runs; 0 for other states. */
 function untilEnd(
   { states, firstEdge, target, rate }: Chain,
   runs: readonly number[],

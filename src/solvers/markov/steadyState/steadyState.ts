@@ -3,14 +3,18 @@ import { byElimination } from "./elimination.js";
 import { recurrentStates } from "./recurrent.js";
 import { bySweeps } from "./sweeps.js";
 
-/** Up to this many states elimination is as fast as sweeps; up to the other it is bearable. */
+/**
+ * Up to this many states, GTH elimination is as fast as Gauss–Seidel. Up to `MAX_GTH_STATES` it is an affordable
+ * fallback.
+ */
 const ELIMINATED = 400;
 export const ELIMINATED_IF_NEED_BE = 4_000;
 
 /**
- * Long-run probability of each state, with full relative accuracy however small it is: by elimination where the chain
- * is small, else by sweeps. States that are left for good have probability 0.
- * @throws RangeError when the chain is large and sweeps do not settle: it hardly moves between parts of it.
+ * Returns the steady-state probability of each state, with full relative accuracy however small: by GTH elimination for
+ * small chains, otherwise by Gauss–Seidel iteration. Transient states have probability 0.
+ * @throws RangeError if the chain is large and the iteration does not converge, because the chain is nearly
+ * decomposable.
  */
 export function steadyState(chain: Transitions): Float64Array {
   const kept = recurrentStates(chain);
@@ -27,7 +31,10 @@ function balanced(chain: Transitions): Float64Array {
   throw new RangeError(`the long run of ${chain.states} states could not be found: they hardly mix; simulate instead`);
 }
 
-/** Long-run mean of a level or a rate; among its values, though probabilities add up to one only as far as they are rounded. */
+/**
+ * Returns the steady-state mean of a reward or rate, clamped to the range of its values because the rounded
+ * probabilities do not sum to exactly 1.
+ */
 export function longRunMean(pi: Float64Array, values: Float64Array): number {
   let [least, most] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
   for (let s = 0; s < values.length; s++) {
@@ -38,7 +45,7 @@ export function longRunMean(pi: Float64Array, values: Float64Array): number {
   return Math.min(Math.max(weighted(pi, values), least), most);
 }
 
-/** The sum of values, each as often as its state, of any part of the states. */
+/** Returns the sum of the states' values times their weights, which need not sum to 1. */
 export function weighted(shares: Float64Array, values: Float64Array): number {
   let sum = 0;
   for (let s = 0; s < shares.length; s++) sum += shares[s]! * values[s]!;

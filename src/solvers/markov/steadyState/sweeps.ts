@@ -1,27 +1,26 @@
 import { leavingRates, reversed, type Transitions } from "../stateSpace/chain.js";
 
-/** Relative error allowed in each probability, as the sweeps themselves tell it. */
+/** The relative error allowed in each probability, as estimated from the iteration itself. */
 const ERROR = 1e-13;
-/** A change of a few roundings is no change. */
+/** A change of a few rounding errors counts as no change. */
 const ROUNDING = 1e-15;
 const MOST_SWEEPS = 20_000;
 
 /**
- * Long-run probability of each state of a chain that comes back to all of them, by sweeps of its balance equations:
- * what a state holds is what flows into it over the rate at which it is left, πⱼ = Σᵢ πᵢ qᵢⱼ / qⱼ, with the newest
- * values at once (Gauss–Seidel). Only sums, products and quotients of positive numbers, so that small probabilities are
- * as accurate as large ones. States are swept in the order in which the chain found them, away from where all is
- * well, which is the way most of the flow goes: some tens of sweeps do.
+ * Returns the stationary distribution of an irreducible chain by Gauss–Seidel iteration on the balance equations, πⱼ =
+ * Σᵢ πᵢ qᵢⱼ / qⱼ. It only adds, multiplies and divides positive numbers, so small probabilities are as accurate as
+ * large ones. States are swept in order of discovery, away from the healthy state, which is the main direction of flow;
+ * a few dozen sweeps usually suffice.
  *
- * Ends when the largest relative change of any state, with all the changes that would still follow at the rate at which
- * they shrink, is below 1e-13. Null when 20 000 sweeps do not get there.
+ * Stops when the largest relative change, extrapolated geometrically over all future sweeps, is below 1e-13. Returns
+ * null if 20,000 sweeps do not achieve that.
  */
 export function bySweeps(chain: Transitions): Float64Array | null {
   const into = reversed(chain);
   const leaving = leavingRates(chain);
   const pi = new Float64Array(chain.states);
   pi[0] = 1;
-  // Each is divided by the sum of all, whose roundings add up.
+  // Each probability is divided by the sum of all, whose rounding errors accumulate.
   const shrinking = new Shrinking({ ...USUAL, noise: ROUNDING * Math.sqrt(chain.states) });
   for (let sweeps = 0; sweeps < MOST_SWEEPS; sweeps++) {
     const change = sweep(into, leaving, pi);
@@ -30,7 +29,10 @@ export function bySweeps(chain: Transitions): Float64Array | null {
   return null;
 }
 
-/** One pass over all states, the first of them last: all flow came from it. Returns the largest relative change. */
+/**
+ * Makes one pass over all states and returns the largest relative change. State 0 comes last, since all flow starts
+ * there.
+ */
 export function sweep(
   { states, firstEdge, target: source, rate }: Transitions,
   leaving: Float64Array,
@@ -54,29 +56,31 @@ export function sweep(
   return largest;
 }
 
-/** What a reading needs of its sweeps. */
+/** When an iteration counts as converged. */
 interface Demands {
   /** Relative error allowed in each value. */
   readonly error: number;
-  /** How many of the last changes tell how fast they shrink. */
+  /** The number of recent changes used to estimate the rate of convergence. */
   readonly memory: number;
-  /** Changes below this that shrink no more are roundings. */
+  /** Changes below this that have stopped shrinking are rounding noise. */
   readonly noise: number;
 }
 
 const USUAL: Demands = { error: ERROR, memory: 4, noise: ROUNDING };
 
-/** Tells from how the changes shrink when all that would still follow are too small to matter. */
+/**
+ * Detects convergence from the rate at which successive changes shrink, by estimating the sum of all future changes.
+ */
 export class Shrinking {
   private before = Number.POSITIVE_INFINITY;
-  /** How much smaller than the one before the last few changes were, the slowest counting. */
+  /** The ratios of the last few changes to their predecessors. The largest is used. */
   private readonly factors: number[];
 
   constructor(private readonly demands: Demands = USUAL) {
     this.factors = new Array<number>(demands.memory).fill(1);
   }
 
-  /** @param change the largest relative change of a sweep */
+  /** @param change the largest relative change in the latest sweep. */
   isOverAfter(change: number): boolean {
     const { error, noise } = this.demands;
     const isRounding = change <= ROUNDING || (change <= noise && change >= this.before);

@@ -4,9 +4,10 @@ import { Shrinking } from "./sweeps.js";
 const MOST_SWEEPS = 20_000;
 
 /**
- * What is expected to be gained from each state of a chain until its first state is next entered, when a state earns
- * `reward` ≥ 0 a second; 0 for the first state itself. By sweeps of gₛ = (rewardₛ + Σ qₛₜ gₜ) / qₛ, which add positive
- * numbers only. A chain that can also be left altogether says at which rates qₛ its states are. Null when they do not settle.
+ * Returns the expected reward accumulated from each state until the chain next enters state 0, where each state earns
+ * `reward` ≥ 0 per second; 0 for state 0 itself. Iterates gₛ = (rewardₛ + Σ qₛₜ gₜ) / qₛ, which adds only positive
+ * numbers. For a subchain that can be exited, pass the full exit rates qₛ. Returns null if the iteration does not
+ * converge.
  */
 export function untilReturn(
   chain: Transitions,
@@ -21,7 +22,7 @@ export function untilReturn(
   return null;
 }
 
-/** One pass against the order in which the chain found its states: most of what follows a state was found after it. */
+/** Makes one pass in reverse order of discovery, since most successors of a state were discovered after it. */
 function sweep(
   { states, firstEdge, target, rate }: Transitions,
   leaving: Float64Array,

@@ -1,4 +1,4 @@
-/** Complex numbers in a row, real and imaginary parts apart. */
+/** An array of complex numbers, with real and imaginary parts stored separately. */
 export interface Complex {
   readonly re: Float64Array;
   readonly im: Float64Array;
@@ -6,7 +6,7 @@ export interface Complex {
 
 export const zeros = (length: number): Complex => ({ re: new Float64Array(length), im: new Float64Array(length) });
 
-/** The product of an n × n matrix, row by row, and one of n rows and `columns` columns: a vector has one. */
+/** Multiplies a row-major n × n matrix by a matrix of n rows and `columns` columns (1 for a vector). */
 export function product(a: Complex, b: Complex, n: number, columns: number): Complex {
   const c = zeros(n * columns);
   const { re: bRe, im: bIm } = b;
@@ -25,7 +25,7 @@ export function product(a: Complex, b: Complex, n: number, columns: number): Com
   return c;
 }
 
-/** Adds a multiple of one row of numbers to another. */
+/** Adds `factor` times `from` to `to`, in place. */
 export function add(to: Complex, from: Complex, factor: number): void {
   for (let i = 0; i < to.re.length; i++) {
     to.re[i]! += factor * from.re[i]!;

@@ -1,15 +1,15 @@
 import type { Transitions } from "../stateSpace/chain.js";
 
-/** What a chain that begins in state 0 has brought after some time. */
+/** The state of a chain that started in state 0, after a given time. */
 export interface Elapsed {
-  /** Of each reward, what it is expected to have added up to. */
+  /** The expected accumulated value of each reward. */
   readonly gained: readonly number[];
-  /** Probability of each state then, to nine digits after the point. */
+  /** The probability of each state at that time, to nine decimal places. */
   readonly chances: Float64Array;
 }
 
 /**
- * A way to follow a chain over a time in seconds, with rewards ≥ 0 that its states earn a second. Null where it cannot to
- * nine digits of every gain, however small.
+ * A method for solving a chain over `time` seconds, with non-negative reward rates per state. Returns null if it cannot
+ * give nine significant digits of every accumulated reward.
  */
 export type Elapse = (chain: Transitions, time: number, rewards: readonly Float64Array[]) => Elapsed | null;

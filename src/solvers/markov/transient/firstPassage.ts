@@ -3,10 +3,9 @@ import { type Chain, levelVector, rateOut, type Transitions, within } from "../s
 import { longRunMean, steadyState } from "../steadyState/steadyState.js";
 
 /**
- * Mean time in seconds from state 0 to the first state that is down, or in which another level is not 0; +Infinity when none can be
- * reached. It is the
- * mean time between outages of the chain that begins anew with each of them, so one over their long-run rate: the same
- * sums of positive numbers as the long run.
+ * Returns the mean first-passage time in seconds from state 0 to a down state (or one where the given reward is
+ * nonzero); +Infinity if none is reachable. It is computed as the reciprocal of the steady-state outage rate of a chain
+ * that restarts at each outage, so it too adds only positive numbers.
  */
 export function meanTimeToFirstOutage(chain: Chain, level = DOWN): number {
   const down = levelVector(chain, level);
@@ -16,7 +15,7 @@ export function meanTimeToFirstOutage(chain: Chain, level = DOWN): number {
   return 1 / longRunMean(steadyState(begunAnew(chain, up, outage)), outage);
 }
 
-/** The states that are up, with a way back to the first of them for every outage. */
+/** Returns the subchain of up states, with every outage redirected to state 0. */
 function begunAnew(chain: Chain, up: readonly number[], outage: Float64Array): Transitions {
   const among = within(chain, up);
   const firstEdge = among.firstEdge.map((first, s) => first + Math.min(s, up.length));
@@ -26,7 +25,7 @@ function begunAnew(chain: Chain, up: readonly number[], outage: Float64Array): T
     const [from, to] = [among.firstEdge[s]!, among.firstEdge[s + 1]!];
     target.set(among.target.subarray(from, to), firstEdge[s]);
     rate.set(among.rate.subarray(from, to), firstEdge[s]);
-    // From state 0 itself it is no step; elsewhere it is one back to 0, which is where a new array points.
+    // State 0 needs no edge to itself. For other states the added edge leads to 0, the default value in a new array.
     if (s > 0) rate[firstEdge[s + 1]! - 1] = outage[s]!;
   }
   return { states: up.length, firstEdge, target, rate };

@@ -3,25 +3,25 @@ import { components } from "../steadyState/recurrent.js";
 import { Shrinking } from "../steadyState/sweeps.js";
 
 const MOST_SWEEPS = 1_000;
-/** As exact as rounding allows: what is made of several such steps takes their differences. */
+/** As accurate as rounding allows, because extrapolation takes differences of such steps. */
 const DEMANDS = { error: 1e-15, memory: 2, noise: 1e-14 };
 
 /**
- * A step of the implicit Euler method: from chances p it goes to x with x (I − hQ) = p, Q being the rates of the chain.
- * Solved by sweeps of x_j = (p_j + h Σ x_i q_ij) / (1 + h q_j), which only add, multiply and divide positive numbers. The
- * states that lead to one another are solved together, each such set after those that lead to it; what must be left in
- * it in all is known beforehand, as nothing gets lost, and after each sweep it is scaled to that: so long steps take hardly
- * more sweeps than short ones.
+ * Takes steps of the implicit Euler method: from probabilities p to x with x (I − hQ) = p, where Q is the chain's
+ * generator. Solves by Gauss–Seidel sweeps of x_j = (p_j + h Σ x_i q_ij) / (1 + h q_j), which only add, multiply and
+ * divide positive numbers. Strongly connected components are solved one by one in topological order. Probability is
+ * conserved, so each component's total is known in advance and is restored after every sweep; long steps therefore need
+ * hardly more sweeps than short ones.
  */
 export class ImplicitEuler {
-  /** Edges looked at so far. */
+  /** Number of edges processed so far. */
   work = 0;
   private readonly sets: readonly Int32Array[];
-  /** Transitions within the sets and those from one to another, by where they lead. */
+  /** Transitions within components and between them, listed by destination. */
   private readonly inside: Transitions;
   private readonly between: Transitions;
   private readonly leaving: Float64Array;
-  /** The rate at which each state is left for another set. */
+  /** The rate from each state into other components. */
   private readonly lost: Float64Array;
   private readonly given: Float64Array;
   private readonly share: Float64Array;
@@ -38,7 +38,7 @@ export class ImplicitEuler {
     this.share = new Float64Array(chain.states);
   }
 
-  /** Takes chances `seconds` further, in place; false when the sweeps do not settle. */
+  /** Advances the probabilities by `seconds`, in place. Returns false if the iteration does not converge. */
   advance(chances: Float64Array, seconds: number): boolean {
     const { given, share, leaving } = this;
     for (let s = 0; s < share.length; s++) {
@@ -62,7 +62,7 @@ export class ImplicitEuler {
     return false;
   }
 
-  /** Adds what the sets before lead to this one, and returns what it is given in all. */
+  /** Adds the inflow from earlier components to the right-hand side, and returns this component's total. */
   private receive(set: Int32Array, x: Float64Array, h: number): number {
     const { given, between } = this;
     let all = 0;
@@ -73,7 +73,7 @@ export class ImplicitEuler {
     return all;
   }
 
-  /** One pass over a set, then scaled; returns the largest relative change. */
+  /** Makes one pass over a component and rescales it. Returns the largest relative change. */
   private sweep(set: Int32Array, x: Float64Array, h: number, toBeLeft: number): number {
     const { given, share, lost } = this;
     const { firstEdge, target: source, rate } = this.inside;
@@ -106,7 +106,10 @@ function inflow({ firstEdge, target: source, rate }: Transitions, x: Float64Arra
   return flow;
 }
 
-/** The sets of states that lead to one another, each after those that lead to it; of each the first state last, as flow comes from it. */
+/**
+ * Returns the strongly connected components in topological order. Within each, the first state comes last, since flow
+ * starts there.
+ */
 function inOrder(set: Int32Array): Int32Array[] {
   const count = set.reduce((most, one) => Math.max(most, one + 1), 0);
   const lists = Array.from({ length: count }, (): number[] => []);

@@ -6,34 +6,34 @@ import { ImplicitEuler } from "./implicitEuler.js";
 import { jumpRate } from "./jumps.js";
 import { byUniformization } from "./uniformization.js";
 
-/** Jumps followed one by one at first, until every state that can soon be reached has been. */
+/** Number of jumps computed by uniformization first, so that every state that is quickly reachable has been reached. */
 const OPENING_JUMPS = 4096;
-/** Relative error allowed in a step, and in all of them together. */
+/** The relative error allowed per step, and over all steps. */
 const STEP_ERROR = 5e-12;
 const ERROR = 1e-9;
-/** A step is put together from at most so many rows, of 1, 2, 3 … parts: more would lose digits to rounding. */
+/** Maximum rows of the extrapolation tableau (1, 2, 3 … substeps). More would lose digits to rounding. */
 const MOST_ROWS = 8;
-/** A step is meant for a little less than the error allowed, and grows only so much at a time. */
+/** The step size aims slightly below the allowed error, and its growth per step is limited. */
 const SAFETY = 0.9;
 const GROWTH = 8;
-/** Edges looked at before giving up: about a minute. */
+/** Number of edges to process before giving up: about a minute. */
 const MOST_WORK = 1.2e10;
-/** A step that must be so short beside the time that has passed leads nowhere. */
+/** The solver gives up if a step must be this short relative to the elapsed time. */
 const SHORTEST = 1e-6;
-/** Faster and slower rates than that are not told from roundings in the same sum. */
+/** If rates differ by more than this factor, the slow ones vanish in the rounding of sums with the fast ones. */
 const FARTHEST_APART = 1e13;
-/** Chances below that have lost digits and count for nothing. */
+/** Probabilities below this have lost precision and are ignored. */
 const TINY = 1e-290;
 
 /**
- * Follows a chain in steps that grow with the time it has been followed, so that neither fast reactions nor long times
- * cost much: each step is made by the implicit Euler method in 1, 2, 3 … equal parts, and extrapolated to infinitely many
- * (P. Deuflhard, "Recent progress in extrapolation methods for ordinary differential equations", SIAM Review 27(4), 1985).
+ * Solves a chain with steps that grow over time, so that neither fast transitions nor long horizons are expensive. Each
+ * step uses the implicit Euler method with 1, 2, 3 … equal substeps and extrapolates to infinitely many (P. Deuflhard,
+ * "Recent progress in extrapolation methods for ordinary differential equations", SIAM Review 27(4), 1985).
  *
- * The error of a step is taken to be what its last order changed, relative to each state's chance and each gain. What a
- * chain makes of chances is a sum of positive multiples of them: so a relative error never grows later on, and those of
- * all steps add up; null when they may exceed 1e-9. Chances too small to matter for any gain whatever may follow are
- * let go. Null also where sweeps do not settle, as the chain hardly mixes.
+ * A step's error is estimated as the change made by its last order, relative to each probability and each accumulated
+ * reward. Later values are positive combinations of earlier probabilities, so relative errors never grow and those of
+ * all steps add up. Probabilities too small to affect any reward are ignored. Returns null if the total error may
+ * exceed 1e-9, or if the sweeps do not converge because the chain mixes too slowly.
  */
 export function byImplicitSteps(chain: Transitions, time: number, rewards: readonly Float64Array[]): Elapsed | null {
   const leaving = leavingRates(chain);
@@ -52,9 +52,9 @@ export function byImplicitSteps(chain: Transitions, time: number, rewards: reado
   return path.elapsed();
 }
 
-/** How far a chain has been followed: the chance of each state and, behind them, each gain. */
+/** The solution so far: the probability of each state, followed by each accumulated reward. */
 class Path {
-  /** What the errors of all steps may add up to. */
+  /** Bound on the sum of the errors of all steps. */
   error = 0;
   private at: Float64Array;
   private readonly euler: ImplicitEuler;
@@ -76,8 +76,8 @@ class Path {
   }
 
   /**
-   * Goes on by a step, of a time that is left, if its error is small enough; says whether it was and how much longer or
-   * shorter the next should be. Null when sweeps do not settle or there is too much of them.
+   * Takes a step if its error is small enough. Returns whether it was accepted and the factor for the next step size,
+   * or null if the sweeps do not converge or exceed the work limit.
    */
   tryStep(step: number, left: number): { isTaken: boolean; factor: number } | null {
     const negligible = this.negligible(left);
@@ -92,7 +92,7 @@ class Path {
     const factor = SAFETY * pow(STEP_ERROR / Math.max(error, 1e-17), 1 / rows.length);
     if (error > STEP_ERROR) return { isTaken: false, factor: Math.min(0.7, Math.max(0.1, factor)) };
     this.accept(rows[0]!, error);
-    // Where few rows sufficed, a step that takes one more is the better bargain.
+    // If few rows sufficed, a longer step that needs one more row is more efficient.
     const bargain = rows.length < MOST_ROWS - 1 ? (rows.length + 2) / rows.length : 1;
     return { isTaken: true, factor: Math.min(GROWTH, factor * bargain) };
   }
@@ -105,7 +105,7 @@ class Path {
     this.error += error;
   }
 
-  /** The chance of a state that, were it that of all, could not even double a gain. */
+  /** Returns a probability so small that, even in every state at once, it could not double any accumulated reward. */
   private negligible(left: number): number {
     const { states } = this.chain;
     let least = 1 / states;
@@ -114,7 +114,10 @@ class Path {
     return Math.max(least, TINY);
   }
 
-  /** Chances after a step of the implicit Euler method in equal parts, and what is gained in it. */
+  /**
+   * Returns the probabilities after an implicit Euler step in equal substeps, followed by the rewards accumulated
+   * during it.
+   */
   private inParts(step: number, parts: number): Float64Array | null {
     const { euler, rewards, chain } = this;
     const row = this.at.slice().fill(0, chain.states);
@@ -126,7 +129,10 @@ class Path {
     return row;
   }
 
-  /** The largest relative difference, of chances beside what is negligible and of gains beside all so far. */
+  /**
+   * Returns the largest relative difference. Probabilities are measured against at least `negligible`, and rewards
+   * against their total so far.
+   */
   private errorOf(best: Float64Array, second: Float64Array, negligible: number): number {
     const { states } = this.chain;
     let largest = 0;
@@ -140,8 +146,7 @@ class Path {
 }
 
 /**
- * Adds the next row to a tableau of Aitken and Neville: `rows` are the last value of each column, the last column, in
- * which all rows are brought together, first.
+ * Adds a row to an Aitken–Neville tableau. `rows` holds the latest value of each column, the most extrapolated first.
  */
 function extrapolate(rows: Float64Array[], row: Float64Array): void {
   rows.push(row);

@@ -2,15 +2,18 @@ import { exp } from "../../../kernel/math/maths.js";
 import { leavingRates, type Transitions } from "../stateSpace/chain.js";
 
 /**
- * A chain that jumps at one rate wherever it is, some jumps leading nowhere: as many in a time as a Poisson variable
- * says (uniformization: A. Jensen, Skandinavisk Aktuarietidskrift 36, 1953).
+ * A chain that jumps at the same rate in every state, with some jumps being self-loops, so that the number of jumps in
+ * an interval is Poisson distributed (uniformization: A. Jensen, Skandinavisk Aktuarietidskrift 36, 1953).
  */
 export interface Jumps {
-  /** Jumps a second. */
+  /** Jumps per second. */
   readonly rate: number;
-  /** Chance that a jump from a state leads nowhere; at least 2 % by the choice of the rate, so nothing cancels in it. */
+  /**
+   * The probability that a jump from each state is a self-loop. The choice of rate makes it at least 2%, so computing
+   * it causes no cancellation.
+   */
   readonly staying: Float64Array;
-  /** Chance that a jump takes an edge of the chain. */
+  /** The probability that a jump takes each edge of the chain. */
   readonly taking: Float64Array;
 }
 
@@ -20,7 +23,9 @@ export function jumpsOf(chain: Transitions): Jumps {
   return { rate, staying: leaving.map((one) => 1 - one / rate), taking: chain.rate.map((one) => one / rate) };
 }
 
-/** Where one jump leads from some chances. The chain is `reversed`, with `taking` for its rates. */
+/**
+ * Returns the distribution after one jump. The chain must be transposed, with the `taking` probabilities as its rates.
+ */
 export function jump(
   { firstEdge, target: source, rate: taking }: Transitions,
   staying: Float64Array,
@@ -36,12 +41,13 @@ export function jump(
   return to;
 }
 
-/** A little above the largest rate at which a state is left. */
+/** Returns a rate slightly above the largest exit rate. */
 export const jumpRate = (leaving: Float64Array): number => 1.02 * leaving.reduce((most, one) => Math.max(most, one), 0);
 
 /**
- * Poisson probabilities of mean q ≤ 600, as many as carry anything, and for each k the probability of more than k. At least
- * sixty beyond the mean, so that states some tens of jumps away have their share however short the time.
+ * Returns the non-negligible Poisson probabilities for a mean q ≤ 600, and for each k the probability of more than k.
+ * At least 60 terms beyond the mean are included, so that states dozens of jumps away get their share however short the
+ * time.
  */
 export function poisson(q: number): { at: number[]; above: number[] } {
   const at: number[] = [exp(-q)];
@@ -51,7 +57,7 @@ export function poisson(q: number): { at: number[]; above: number[] } {
   return { at, above };
 }
 
-/** Made to add up to one again. */
+/** Rescales probabilities to sum to 1. */
 export function normalised(chances: Float64Array): Float64Array {
   let sum = 0;
   for (const x of chances) sum += x;

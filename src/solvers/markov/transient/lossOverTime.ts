@@ -2,14 +2,15 @@ import { sum } from "../../../kernel/collections.js";
 import { leavingRates, type Transitions } from "../stateSpace/chain.js";
 import { add, type Complex, product, zeros } from "./complexMatrix.js";
 
-/** Terms of the series for a step with a norm of at most one. */
+/** Number of Taylor terms for a step whose norm is at most 1. */
 const TERMS = 20;
 
 /**
- * 1 − E[exp(−∫ loss(Xₜ) dt)] over `time` seconds, for each state X begins in: what is lost when state s loses at the
- * complex rate lossₛ. By the exponential of a short step, doubled until it is the whole time. What is lost is kept beside the
- * matrix and added up, never taken from one, and each row of the matrix is made to agree with it again, so that
- * neither a small loss nor a long time costs digits; the rows say what little is left of nearly everything. Cubic in the states.
+ * Returns 1 − E[exp(−∫ loss(Xₜ) dt)] over `time` seconds for each initial state: the mass lost when state s loses at
+ * the complex rate lossₛ. Uses scaling and squaring of the matrix exponential. The lost mass is accumulated separately,
+ * never found by subtracting from 1, and each row is rescaled to agree with it, so neither a small loss nor a long time
+ * costs precision. When nearly everything is lost, the row sums give the small remainder. Time is cubic in the number
+ * of states.
  */
 export function lossOverTime(chain: Transitions, loss: Complex, time: number): { lost: Complex; left: Float64Array } {
   const n = chain.states;
@@ -31,7 +32,10 @@ export function lossOverTime(chain: Transitions, loss: Complex, time: number): {
   return { lost, left: Float64Array.from({ length: n }, (_, s) => sum(matrix.re.subarray(s * n, (s + 1) * n))) };
 }
 
-/** exp(A·step) and what it loses, A being the rates with the losses on the diagonal: Σ (A·step)ᵏ/k! and Σ (A·step)ᵏ/(k+1)! · loss·step. */
+/**
+ * Returns exp(A·step) and the mass it loses, where A is the generator with the losses on its diagonal: Σ (A·step)ᵏ/k!
+ * and Σ (A·step)ᵏ/(k+1)! · loss·step.
+ */
 function shortStep(chain: Transitions, leaving: Float64Array, loss: Complex, step: number): [Complex, Complex] {
   const n = chain.states;
   const once = zeros(n * n);
@@ -55,7 +59,7 @@ function shortStep(chain: Transitions, leaving: Float64Array, loss: Complex, ste
   return [matrix, lost];
 }
 
-/** Scales each row so that it adds up to one less what is lost from it; rows of which next to nothing is left stay. */
+/** Scales each row to sum to 1 minus its lost mass. Rows with almost nothing left are not changed. */
 function agree(matrix: Complex, lost: Complex, n: number): void {
   for (let s = 0; s < n; s++) {
     let [re, im] = [0, 0];

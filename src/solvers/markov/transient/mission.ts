@@ -7,7 +7,7 @@ import { chanceOnceSettled, gainsOnceSettled } from "./settled.js";
 import { bySquaring, doublingsTo } from "./squaring.js";
 import { byUniformization } from "./uniformization.js";
 
-/** What is expected of a mission that starts with everything new. Times in seconds. */
+/** Expected values over a mission that starts with everything new. Times are in seconds. */
 export interface Mission {
   readonly horizon: number;
   readonly downtime: number;
@@ -16,22 +16,23 @@ export interface Mission {
   readonly unreliability: number;
 }
 
-/** Multiplications that may be spent on a mission: about a minute. */
+/** Budget of multiplications for a mission: about a minute. */
 const MOST_WORK = 1.2e10;
 const MOMENT = 1e8;
-/** With more jumps, roundings could add up to more than nine digits allow. */
+/** With more jumps, accumulated rounding could spoil nine digits. */
 const MOST_JUMPS = 1e6;
-/** With more states a matrix fills too much of the memory. */
+/** With more states, a dense matrix takes too much memory. */
 const MOST_SQUARED = 700;
-/** Products of matrices that make the first of those that are squared, about. */
+/** Approximate number of matrix products needed to form the first matrix that is squared. */
 const FIRST_PRODUCTS = 30;
-/** How often implicit steps look at each edge, about. */
+/** Approximate number of times the implicit method processes each edge. */
 const IMPLICIT_LOOKS = 4e4;
 
 /**
- * Expected downtime and outages and the probability of an outage over a horizon, or the same of another level that is 0 or 1, each
- * to nine digits however small it is; null when the chain is too large, or too stiff and hardly mixing. Of the ways to follow a chain, the one
- * that takes the least work is tried first; where that is much and the long run `pi` is known, the horizon may be long enough to need none.
+ * Computes the expected downtime, the expected number of outages and the probability of an outage over a horizon (or
+ * the equivalents for another 0/1 reward), each to nine significant digits. Returns null if the chain is too large, or
+ * both stiff and slowly mixing. The cheapest transient method is tried first. If all are expensive and the steady state
+ * `pi` is given, the horizon may be long enough for an asymptotic formula.
  */
 export function mission(chain: Chain, horizon: number, level = DOWN, pi?: Float64Array): Mission | null {
   const down = levelVector(chain, level);
@@ -64,7 +65,10 @@ function onceSettled(
   return unreliability === null ? null : { horizon, downtime: gains![0]!, outages: gains![1]!, unreliability };
 }
 
-/** Of a chain that stays where it is once it is down: by the outages where they are few, else by what is left without one. */
+/**
+ * Returns the probability of an outage from a solution with absorbing down states: the expected count if that is small,
+ * otherwise 1 minus the surviving mass.
+ */
 function anyOutage({ gained, chances }: Elapsed, down: Float64Array): number {
   const spared = chances.reduce((sum, chance, s) => (down[s]! > 0 ? sum : sum + chance), 0);
   return spared < 0.5 ? 1 - spared : gained[0]!;
@@ -78,18 +82,18 @@ function follow(chain: Transitions, time: number, rewards: readonly Float64Array
   return null;
 }
 
-/** More than a moment whichever way it is followed; how long implicit steps take is never sure. */
+/** Returns whether no method is known to be cheap. The cost of the implicit method is never certain. */
 const isMuchWork = (chain: Transitions, time: number): boolean =>
   costsOf(chain, time).every(({ way, work }) => way === byImplicitSteps || work > MOMENT);
 
-/** The ways that can be afforded, the cheapest first. */
+/** Returns the affordable methods, cheapest first. */
 const waysFor = (chain: Transitions, time: number): Elapse[] =>
   costsOf(chain, time)
     .filter(({ work }) => work < MOST_WORK)
     .sort((a, b) => a.work - b.work)
     .map(({ way }) => way);
 
-/** The ways that serve a chain, with their work in multiplications, about. */
+/** Returns the methods that apply to a chain, with their approximate cost in multiplications. */
 function costsOf(chain: Transitions, time: number): { way: Elapse; work: number }[] {
   const edges = chain.target.length;
   const jumps = jumpRate(leavingRates(chain)) * time;

@@ -4,28 +4,28 @@ import { recurrentStates } from "../steadyState/recurrent.js";
 import { longRunMean, weighted } from "../steadyState/steadyState.js";
 import { lossOverTime } from "./lossOverTime.js";
 
-/** How much of a level there is in a stretch of time that begins at any moment of the long run. */
+/** The distribution of a reward accumulated over an interval that starts in steady state. */
 export interface Occupation {
-  /** Probability of none at all. */
+  /** The probability that no reward is accumulated. */
   readonly none: number;
-  /** For each threshold in seconds the probability of no more than that. */
+  /** For each threshold in seconds, the probability of accumulating no more than that. */
   readonly within: readonly Known[];
 }
 
-/** A probability and the ends it may lie between; all three are the same but next to 0 and 1. */
+/** A probability with bounds. All three are equal except near 0 and 1. */
 interface Known {
   readonly mean: number;
   readonly low: number;
   readonly high: number;
 }
 
-/** Each value of the transform takes some twenty products of matrices: about a second for 36 states and five thresholds. */
+/** Each value of the transform takes about 20 matrix products: about a second for 36 states and five thresholds. */
 const MOST_STATES = 36;
 
 /**
- * The distribution of ∫ level dt over `time` seconds, for a level in [0, 1]. P(more than x) has the Laplace transform
- * (1 − E[exp(−s ∫ level dt)])/s, which is inverted at each threshold: probabilities are good to about 1e-7. Null where the chain
- * is too large for that.
+ * Computes the distribution of ∫ reward dt over `time` seconds, for a reward in [0, 1]. P(more than x) has the Laplace
+ * transform (1 − E[exp(−s ∫ reward dt)])/s, which is inverted numerically at each threshold, accurate to about 1e-7.
+ * Returns null if the chain is too large.
  */
 export function occupation(
   chain: Chain,
@@ -48,12 +48,12 @@ export function occupation(
   return { none, within: thresholds.map((x) => known(1 - beyond(x), none)) };
 }
 
-/** What the inversion cannot tell from nothing. */
+/** The smallest probability that the inversion can distinguish from zero. */
 const DIGIT = 1e-7;
 
 /**
- * The digits that the inversion knows. Next to 0 and 1 it knows none, but that no downtime at all, of probability `none`, is
- * within every threshold.
+ * Rounds a probability to the accuracy of the inversion. Near 0 and 1 only bounds are known, including that zero
+ * downtime, of probability `none`, is within every threshold.
  */
 function known(found: number, none: number): Known {
   const rounded = Math.round(1e7 * Math.min(1, Math.max(0, found))) / 1e7;
@@ -64,7 +64,7 @@ function known(found: number, none: number): Known {
   return { mean, low: mean, high: mean };
 }
 
-/** 1 − E[exp(−s ∫ level dt)] at s = re + im·i. */
+/** Returns 1 − E[exp(−s ∫ reward dt)] at s = re + im·i. */
 function expectedLoss(
   chain: Transitions,
   start: Float64Array,
@@ -77,14 +77,17 @@ function expectedLoss(
   return { re: longRunMean(start, lost.re), im: longRunMean(start, lost.im) };
 }
 
-/** Probability that the level is not met at all: by what is met where that is little, else by what is left. */
+/**
+ * Returns the probability that the reward stays zero throughout: from the hitting probability if that is small,
+ * otherwise from the surviving mass.
+ */
 function withoutAny(chain: Transitions, start: Float64Array, level: Float64Array, time: number): number {
   const without = [...level.keys()].filter((s) => level[s] === 0);
   const loss = { re: rateOut(chain, without, level), im: new Float64Array(without.length) };
   const begun = Float64Array.from(without, (s) => start[s]!);
   const { lost, left } = lossOverTime(within(chain, without), loss, time);
   const begins = start.reduce((sum, share, s) => (level[s]! > 0 ? sum + share : sum), 0);
-  // What has begun without it is a part of the long run only, and its sums are no means.
+  // These states hold only part of the steady-state mass, so use weighted sums rather than means.
   const met = begins + weighted(begun, lost.re);
   return met < 0.5 ? 1 - met : weighted(begun, left);
 }

@@ -7,9 +7,9 @@ import { ImplicitEuler } from "./implicitEuler.js";
 import { lastingShares } from "./lasting.js";
 
 /**
- * What a chain that begins in state 0 gains of each reward in a time that is long beside its memory: the long-run mean for all of
- * it, and what state 0 is worth beside the mean state until the chain comes back to it. What following it step by step would
- * add is below nine digits. Null where the time is not that long, or some state is not come back to.
+ * Returns each reward accumulated from state 0 over a time far longer than the chain's mixing time: the steady-state
+ * mean times the time, plus the relative value of state 0 against the average state. The neglected transient is below
+ * nine digits. Returns null if the time is too short or some state is transient.
  */
 export function gainsOnceSettled(
   chain: Transitions,
@@ -27,14 +27,15 @@ export function gainsOnceSettled(
   });
 }
 
-/** After so many times the mean time until a level is met, it has been, to all digits. */
+/** After this many mean hitting times, the hitting probability is 1 to machine precision. */
 const CERTAIN = 60;
 
 /**
- * The chance that a chain that begins in state 0 meets a level within a time that is long beside its memory. While it has not, it is
- * spread over the states without the level in a way that lasts, and leaves them at a rate γ. So what is left without it is
- * φe^−γt, where 1/φ = 1 − Σ xₛdₛ: xₛ is the share of state s, and dₛ the mean of 1 − e^γτ, or of 1 when the level is met first, τ being
- * the time until the chain comes back to state 0. That is a difference of two sums of positive numbers, small beside γt. Null as above.
+ * Returns the probability that a chain starting in state 0 reaches a state with nonzero reward, within a time far
+ * longer than its mixing time. Until then it follows the quasi-stationary distribution x and is absorbed at a rate γ.
+ * The survival probability is thus φe^−γt, where 1/φ = 1 − Σ xₛdₛ, dₛ is the mean of 1 − e^γτ (or of 1 if it is
+ * absorbed first), and τ is the time to return to state 0. The correction is a difference of two sums of positive
+ * numbers and is small compared with γt. Returns null if the time is too short or an iteration does not converge.
  */
 export function chanceOnceSettled(chain: Transitions, level: Float64Array, time: number): number | null {
   const stopped = only(chain, (from) => level[from] === 0);
@@ -58,18 +59,19 @@ export function chanceOnceSettled(chain: Transitions, level: Float64Array, time:
   return -expm1(-ending * time - log1p(ending * longRunMean(shares, lasted) - longRunMean(shares, met)));
 }
 
-/** Steps in which a time is looked at, and how many of them are made. */
+/** The time is divided into this many steps, of which only the first `STEPS` are taken. */
 const PARTS = 8;
 const STEPS = 3;
-/** What is left of a beginning after so many times the time in which it shrinks by e is below nine digits, by far. */
+/** After this many time constants, the influence of the initial state is far below nine digits. */
 const FORGOTTEN = 40;
-/** Differences that roundings leave. */
+/** Deviations below this are rounding error. */
 const ROUNDING = 1e-11;
 
 /**
- * Has a chain that begins in state 0 forgotten so after `time` seconds, every state, however rare, then having its share of the
- * `limit`? Long implicit steps tell: a difference that would shrink as e^−λt shrinks by 1 + λh in one of h seconds. The slowest state says
- * how fast, and the mean over all whether differences shrink or only go round, as where equal phases follow one another.
+ * Returns whether a chain that starts in state 0 has converged to `limit` after `time` seconds in every state, however
+ * rare. It takes long implicit steps: a deviation that decays as e^−λt shrinks by 1 + λh in a step of h seconds. The
+ * slowest state gives the rate, and a weighted mean over all states tells decay from oscillation, which occurs with
+ * equal phases in series.
  */
 function isForgotten(chain: Transitions, limit: Float64Array, time: number): boolean {
   const euler = new ImplicitEuler(chain);
@@ -88,7 +90,7 @@ function isForgotten(chain: Transitions, limit: Float64Array, time: number): boo
   return false;
 }
 
-/** How far each chance is from its share of the limit, relative to that; what has been lost on the way is no difference. */
+/** Returns each probability's relative deviation from the limit, after renormalizing for absorbed mass. */
 function differences(chances: Float64Array, limit: Float64Array): Float64Array {
   let left = 0;
   for (let s = 0; s < limit.length; s++) if (limit[s]! > 0) left += chances[s]!;

@@ -5,9 +5,9 @@ import type { Elapsed } from "./elapsed.js";
 import { type Jumps, jump, jumpsOf, normalised, poisson } from "./jumps.js";
 
 /**
- * Follows a chain by the matrix of a step of at most one jump, which is squared until the step is the whole time, each row
- * made to add up to one again after each squaring. Nothing is subtracted, so small figures keep their digits however
- * stiff the chain is. Its work is cubic in the states.
+ * Solves a chain by scaling and squaring: it forms the transition matrix of a step with at most one expected jump, and
+ * squares it until the step is the whole time, renormalizing the rows each time. Nothing is subtracted, so small values
+ * keep their precision however stiff the chain is. Time is cubic in the number of states.
  */
 export function bySquaring(chain: Transitions, time: number, rewards: readonly Float64Array[]): Elapsed {
   const jumps = jumpsOf(chain);
@@ -22,7 +22,7 @@ export function bySquaring(chain: Transitions, time: number, rewards: readonly F
   return { gained: gained.map((g) => g[0]!), chances };
 }
 
-/** Smallest m with 2ᵐ ≥ x. */
+/** Returns the smallest m ≥ 0 with 2ᵐ ≥ x. */
 export function doublingsTo(x: number): number {
   let m = 0;
   for (let power = 1; power < x; power *= 2) m++;
@@ -33,7 +33,7 @@ function halved(x: number, times: number): number {
   return times === 0 ? x : halved(x / 2, times - 1);
 }
 
-/** Where a short time leads from each state, and what each reward gains in it. */
+/** Returns the transition matrix for a short time, and each reward accumulated over it from each state. */
 function oneStep(chain: Transitions, jumps: Jumps, time: number, rewards: readonly Float64Array[]) {
   const n = chain.states;
   const { at, above } = poisson(jumps.rate * time);
@@ -75,7 +75,10 @@ function addScaled(into: Float64Array[], rows: Float64Array[], factor: number): 
   }
 }
 
-/** A row times a matrix, four rows of that at a time: to load and store the sums takes longer than to add. */
+/**
+ * Multiplies a row vector by a matrix, four matrix rows at a time, because loading and storing the sums costs more than
+ * adding.
+ */
 function product(row: Float64Array, matrix: readonly Float64Array[]): Float64Array {
   const out = new Float64Array(row.length);
   for (let k = 0; k < row.length; k += 4) {

@@ -3,10 +3,13 @@ import { weighted } from "../steadyState/steadyState.js";
 import type { Elapsed } from "./elapsed.js";
 import { jump, jumpsOf, normalised, poisson } from "./jumps.js";
 
-/** Jumps taken together: the more, the fewer are looked at in vain; e⁻⁵¹² is not yet too small. */
+/** Expected jumps per step. Longer steps waste fewer Poisson terms, and e⁻⁵¹² does not yet underflow. */
 const JUMPS_A_STEP = 512;
 
-/** Follows a chain jump by jump. It only adds positive numbers; its work is the edges times the jumps. */
+/**
+ * Solves a chain by uniformization (Jensen 1953). It adds only positive numbers; the cost is the number of edges times
+ * the number of jumps.
+ */
 export function byUniformization(chain: Transitions, time: number, rewards: readonly Float64Array[]): Elapsed {
   const { rate, staying, taking } = jumpsOf(chain);
   const into = reversed({ ...chain, rate: taking });

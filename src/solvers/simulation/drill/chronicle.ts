@@ -1,12 +1,12 @@
-/** Something told, and when. */
+/** A logged event and its time. */
 export interface Entry<T> {
   readonly at: number;
   readonly told: T;
 }
 
 /**
- * Writes down a story as it happens. Of a kind of thing told all the time (`common`) only the last before and the first
- * after its opposite (`rare`) is kept, subject by subject: heartbeats heard, around those missed.
+ * Records events as they happen. Of a very frequent kind (`common`), it keeps for each subject only the last before and
+ * the first after its opposite (`rare`): the received heartbeats around missed ones.
  */
 export class Chronicle<T extends { readonly what: string; readonly subject: string }> {
   private readonly entries: Entry<T>[] = [];
@@ -37,7 +37,7 @@ export class Chronicle<T extends { readonly what: string; readonly subject: stri
     this.entries.push(entry);
   }
 
-  /** The story in the order of time; what was told at one moment, in the order in which it was told. */
+  /** Returns the entries in time order. Simultaneous ones keep the order in which they were written. */
   inOrder(): Entry<T>[] {
     return [...this.entries].sort((a, b) => a.at - b.at);
   }

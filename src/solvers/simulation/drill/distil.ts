@@ -12,40 +12,44 @@ import { Simulation } from "../simulation.js";
 import { type IncidentEnd, playIncident } from "./incident.js";
 
 /**
- * What is left of a protocol for the years: the law of how soon one fault is declared, and then over: the service serves
- * again, or, of a model with clients in it, they are served again.
+ * A failover protocol reduced to what a multi-year simulation needs: the distributions of the time until a fault is
+ * detected and until the incident ends. It ends when the service is restored or, in a model with clients, when they are
+ * served again.
  */
 export interface Distilled {
-  /** From the fault to its declaration, whatever comes after. */
+  /** Time from the fault to its detection, regardless of what follows. */
   readonly detection: Law;
-  /** The same and the recovery after it, in classes within which the two are independent; none: it never ends by itself. */
+  /**
+   * Detection and recovery times, in classes within which the two are independent. Empty if the incident never ends by
+   * itself.
+   */
   readonly classes: readonly IncidentClass[];
-  /** Incidents played; 0 = the laws are exact. */
+  /** Number of incidents simulated; 0 if the distributions are exact. */
   readonly sampled: number;
 }
 
-/** Of a fault that nobody notices. */
+/** The result for a fault that is never detected. */
 export type Unseen = "never detected";
 
 export const INCIDENTS = 4096;
-/** Classes of equal share by time to detect, where recovery depends on it. */
+/** Number of equally likely classes by detection time, used if recovery depends on it. */
 const CLASSES = 16;
 const SEED = "distil";
-/** Nobody sees a microsecond of a failover; a law that narrow is a number. */
+/** A microsecond does not matter in a failover, so a distribution narrower than this becomes a constant. */
 const NARROW = 1e-6;
 
 interface Times {
   readonly detection: number;
-  /** From there until what was lost may go elsewhere; NaN = nothing holds it. */
+  /** Time from detection until the lost work may move elsewhere; NaN if nothing holds it back. */
   readonly held: number;
   readonly recovery: number;
 }
 
 /**
- * Distils the model of an incident into a joint law of (time to detect, time from there to its end): exactly where
- * steps follow one another with at most one of them random before the declaration and one after it, else as the
- * empirical law of a sample with a fixed seed. Where the two times are correlated the incidents are divided into
- * classes by the first.
+ * Reduces an incident model to the joint distribution of the time to detection and the time from there to the end. The
+ * result is exact for a sequence of steps with at most one random step before detection and one after it; otherwise it
+ * is the empirical distribution of a fixed-seed sample. If the two times are correlated, incidents are divided into
+ * classes by detection time.
  */
 export function distil(model: Model, end: IncidentEnd = "restored"): Distilled | Unseen {
   const steps = stepsOf(model);
@@ -98,7 +102,7 @@ function classOf(played: readonly Times[], share: number): IncidentClass {
   };
 }
 
-/** The law of some times, each as probable as any other. */
+/** Returns the empirical distribution of a sample of times, or a constant if they hardly vary. */
 export function lawOf(values: readonly number[]): Law {
   const law = empirical({ values });
   if (law.values[law.values.length - 1]! - law.values[0]! >= NARROW) return law;
@@ -107,11 +111,14 @@ export function lawOf(values: readonly number[]): Law {
 
 type Pair = Pick<Times, "detection" | "recovery">;
 
-/** Whether recovery depends on detection: their correlation is beyond four standard errors of independent samples. */
+/**
+ * Returns whether recovery time depends on detection time: their correlation exceeds four standard errors of
+ * independent samples.
+ */
 export const areCorrelated = (played: readonly Pair[]): boolean =>
   Math.abs(correlation(played)) > 4 / Math.sqrt(played.length);
 
-/** Pearson's, 0 where one of the two does not vary. */
+/** Returns Pearson's correlation coefficient, or 0 if either time does not vary. */
 function correlation(played: readonly Pair[]): number {
   const mean = (of: (times: Pair) => number) => played.reduce((sum, times) => sum + of(times), 0) / played.length;
   const meanDetection = mean(({ detection }) => detection);

@@ -40,7 +40,7 @@ const TRIALS = 1024;
 const GRID = 256;
 /** Number of classes by decision time, where recovery depends on it. */
 const CLASSES = 8;
-/** Where there is never a failover, cuts longer than this many seconds are taken to end alike. */
+/** If there is never a failover, cuts longer than this many seconds are assumed to end the same way. */
 const LONG_CUT = 600;
 
 const simulate = (model: Model): Simulation => new Simulation(model, masterKey("cuts"));
@@ -68,7 +68,8 @@ export function distilCut({ servers, whole, end }: CutModels): CutTiming {
     const { detected, [end]: over } = incident;
     const failsOver = (cut: number) => !playIncident(lasting(cut), trial).kept;
     const detectedStep = Math.ceil(detected / step);
-    // It usually follows detection by as much as in the trial before, or comes at the same time as there.
+    // The point of no return usually follows detection by the same lag as in the previous trial, or comes at the same
+    // time as there.
     steps = findFirst(failsOver, [detectedStep + lag, steps]);
     lag = steps - detectedStep;
     return { detected, noReturn: lag === 0 ? detected : Math.min(over, (steps - 0.5) * step), over };
@@ -134,7 +135,9 @@ export interface SampledOutcome {
   readonly timelines: readonly CutTimeline[];
 }
 
-/** Faults that last this many times as long as the platform takes, on average, are no close race. */
+/**
+ * If faults last this many times longer than the platform's reaction on average, the race between them is not close.
+ */
 const FAR_LONGER = 50;
 /** An outcome with a smaller share is left out. */
 const NEGLIGIBLE = 1e-9;
@@ -175,7 +178,10 @@ export function splitByOutcome({ trials }: CutTiming, duration: Law): SampledOut
   return share > 1 - NEGLIGIBLE ? [{ ...lasting(), share: 1 }] : [brief(), lasting()];
 }
 
-/** Systematic resampling: as many items again, each as often as its weight says. Empty if all weights are zero. */
+/**
+ * Systematic resampling: returns as many items, each repeated in proportion to its weight. Empty if all weights are
+ * zero.
+ */
 function resample<Item>(items: readonly Item[], weigh: (item: Item) => number): Item[] {
   const weights = items.map(weigh);
   const total = weights.reduce((sum, weight) => sum + weight, 0);

@@ -6,10 +6,10 @@ import { Simulation } from "../simulation.js";
 import { INCIDENTS, lawOf } from "./distil.js";
 import { type IncidentEnd, playIncident } from "./incident.js";
 
-/** The two ways in which a short fault ends, each with its share of all; absent where none did. */
+/** The two ways in which a transient fault can end, each with its probability; absent if it never occurred. */
 export interface DistilledStalls {
   readonly riddenOut?: { readonly share: number; readonly outage: Law };
-  /** `recovery` and `left`, what is left of the fault, run from its detection. */
+  /** The cluster reacted. `recovery` and `left` (the fault's remaining duration) are measured from detection. */
   readonly actedOn?: { readonly share: number; readonly detection: Law; readonly recovery: Law; readonly left: Law };
 }
 
@@ -20,11 +20,17 @@ interface Played {
   readonly over: number;
 }
 
-/** Lengths that stand for a law of them, equally far apart in its hazard: rare long ones decide about a timeout, down to 1 in 28,000. */
+/**
+ * Number of durations that represent a distribution. They are evenly spaced in cumulative hazard, down to a probability
+ * of 1 in 28,000, because the rare long ones decide whether a timeout fires.
+ */
 const LENGTHS = 256;
 const HAZARD_STEP = 0.04;
 
-/** Plays faults whose lengths follow a law, with a fixed seed, and divides them by whether the cluster acted. */
+/**
+ * Simulates transient faults whose durations follow a distribution, with a fixed seed, and splits them by whether the
+ * cluster reacted.
+ */
 export function distilStalls(lengths: Law, incidentOf: (lasts: number) => Model, end: IncidentEnd): DistilledStalls {
   const kept: Played[] = [];
   const lost: Played[] = [];
@@ -34,7 +40,7 @@ export function distilStalls(lengths: Law, incidentOf: (lasts: number) => Model,
     const simulation = new Simulation(incidentOf(lasts), masterKey("stalls"));
     for (let i = 0; i < each; i++) {
       const incident = playIncident(simulation, kept.length + lost.length, end);
-      // Where nobody can take over, the service is back with its node.
+      // If no node can take over, the service returns when its node does.
       const isStuck = Number.isNaN(incident[end]);
       const played = {
         weight: share / each,
@@ -58,7 +64,7 @@ export function distilStalls(lengths: Law, incidentOf: (lasts: number) => Model,
   };
 }
 
-/** Lengths, and the probability that each stands for. */
+/** Returns representative durations and the probability that each stands for. */
 function sharesOf(lengths: Law): Map<number, number> {
   const beyond = (step: number) => (step < LENGTHS ? exp(-step * HAZARD_STEP) : 0);
   const shares = new Map<number, number>();
@@ -71,7 +77,7 @@ function sharesOf(lengths: Law): Map<number, number> {
 
 const weightOf = (played: readonly Played[]): number => played.reduce((sum, { weight }) => sum + weight, 0);
 
-/** The law of a time, in which each incident stands as often as its weight says. */
+/** Returns the empirical distribution of a time, with each trial repeated in proportion to its weight. */
 function weighted(played: readonly Played[], timeOf: (one: Played) => number): Law {
   const whole = weightOf(played);
   const times: number[] = [];

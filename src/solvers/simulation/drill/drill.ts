@@ -8,51 +8,55 @@ import { Simulation } from "../simulation.js";
 import { type Ear, overheard } from "./overheard.js";
 import { type Appointment, scheduled, withoutClocks } from "./schedule.js";
 
-/** One fault of an experiment as it went. Seconds from the start; +Infinity: it never came. */
+/** What happened to one injected fault of an experiment. Times are in seconds from the start; +Infinity means never. */
 export interface FaultPlayed {
-  /** Which strike. */
+  /** Index of the fault injection. */
   readonly strike: number;
   readonly at: number;
-  /** Members that were struck, and how many of them it took down. */
+  /** The members that were hit, and how many of them it took down. */
   readonly hit: readonly number[];
   readonly downed: number;
-  /** When the last of those it took down was declared, or, where it took none down, when members found themselves in other groups. */
+  /**
+   * When the last member it took down was detected; or, if it took none down, when the members split into different
+   * groups.
+   */
   readonly detected: number;
   /**
-   * When as much was carried again as just before it: at once, when it took nothing. What it takes later (a partition that
-   * is noticed) counts for the latest fault, once.
+   * When the service carried as much as just before the fault; at once if nothing was lost. A later loss (such as a
+   * partition being noticed) is attributed to the latest fault, once.
    */
   readonly recovered: number;
 }
 
-/** The levels of a model over time: they are rows[i] from times[i] until times[i + 1]. */
+/** The rewards of a model over time: `rows[i]` holds from `times[i]` until `times[i + 1]`. */
 export interface Trajectory {
   readonly times: readonly number[];
   readonly rows: readonly Float64Array[];
-  /** Where the last row ends. */
+  /** The time at which the last row ends. */
   readonly end: number;
 }
 
+/** The outcome of one simulated trial of a fault-injection experiment. */
 export interface Playing {
   readonly faults: readonly FaultPlayed[];
   readonly trajectory: Trajectory;
-  /** When data was lost, while the experiment lasted. */
+  /** The times at which data was lost during the experiment. */
   readonly dataLosses: readonly number[];
-  /** False when a recovery was still to come when the playing was given up for its length. */
+  /** False if a recovery was still outstanding when the trial hit the event limit. */
   readonly over: boolean;
 }
 
-/** An experiment on a model, which need not be one of a cluster. */
+/** A fault-injection experiment on a model, which need not be a cluster. */
 export interface DrillPlan<W extends World> {
   readonly model: Model<W>;
-  /** The activity whose subjects are the strikes. */
+  /** The activity whose subjects are the fault injections. */
   readonly strike: number;
-  /** Index of the level that says how much the service carries. */
+  /** Index of the reward that measures how much load the service carries. */
   readonly carried: number;
   readonly appointments: readonly Appointment[];
-  /** Seconds; recoveries that come later are followed to their end. */
+  /** Length of the experiment in seconds. Recoveries that finish later are still followed to their end. */
   readonly lasts: number;
-  /** Do failure clocks run as well? */
+  /** Whether random failure clocks also run. */
   readonly background: boolean;
 }
 
@@ -60,20 +64,23 @@ interface OpenFault {
   readonly strike: number;
   readonly at: number;
   readonly hit: number[];
-  /** Down and not declared yet. */
+  /** Members that are down and not yet detected. */
   readonly unseen: Set<number>;
   readonly before: number;
   downed: number;
   detected: number;
   recovered: number;
-  /** What it took later has been counted. */
+  /** True once a delayed loss has been attributed to this fault. */
   late: boolean;
 }
 
 const NEVER = Number.POSITIVE_INFINITY;
 const MOST_EVENTS = 1_000_000;
 
-/** The drill reading: plays replications of a model under a schedule; a storyteller may listen. It knows marks and levels, and no clusters. */
+/**
+ * Simulates trials of a model under a schedule of injected faults, optionally with a listener for tracing. It knows
+ * only marks and rewards, nothing about clusters.
+ */
 export class DrillReading<W extends World> {
   readonly simulation: Simulation<W>;
   private readonly plan: DrillPlan<W>;
@@ -82,10 +89,10 @@ export class DrillReading<W extends World> {
   private dataLosses: number[] = [];
   private times: number[] = [];
   private rows: Float64Array[] = [];
-  /** The fault whose handler is at work. */
+  /** The fault whose handler is running. */
   private striking: OpenFault | undefined;
   private teller: Ear<W> = {};
-  /** Has anything come of the present step? Of most heartbeats nothing does. */
+  /** Whether the current step changed anything. Most heartbeats do not. */
   private stirred = false;
 
   constructor(plan: DrillPlan<W>, master: Int32Array) {
@@ -106,7 +113,7 @@ export class DrillReading<W extends World> {
     this.simulation.listener = { heard: (mark, subject) => this.heard(mark, subject) };
   }
 
-  /** Plays one replication. `settled` is called whenever time is about to move on after something that could be seen. */
+  /** Runs one trial. `onSettled` is called before time advances after any observable change. */
   play(replication: number, teller: Ear<W> = {}, settled: () => void = () => {}): Playing {
     const { simulation, plan } = this;
     this.faults = [];
@@ -129,9 +136,10 @@ export class DrillReading<W extends World> {
   }
 
   /**
-   * At the event limit, the last state may stand for the rest of the experiment only if no fault is still to strike and nothing has changed
-   * for a long time, as when only heartbeats are left. Otherwise thresholds would be judged without the rest.
-   * @throws TooMuch
+   * At the event limit, the last state may stand for the rest of the experiment only if no fault is still to be
+   * injected and nothing has changed for a long time, as when only heartbeats are left. Otherwise thresholds would be
+   * judged on an incomplete run.
+   * @throws TooLargeError
    */
   private requireSettled(): void {
     const { appointments, background, lasts } = this.plan;
@@ -144,7 +152,7 @@ export class DrillReading<W extends World> {
     );
   }
 
-  /** After the experiment: no more strikes count, but what they did may still be mended. */
+  /** Continues after the end of the experiment, when new faults no longer count but earlier ones may still recover. */
   private follow(settled: () => void): void {
     const { simulation } = this;
     while (!this.isOver() && simulation.events < MOST_EVENTS) {
@@ -154,7 +162,7 @@ export class DrillReading<W extends World> {
     }
   }
 
-  /** Lets the next activities happen; false when nothing came of them. */
+  /** Fires the next activities. Returns false if nothing changed. */
   private step(): boolean {
     this.stirred = false;
     this.simulation.step();
@@ -202,7 +210,7 @@ export class DrillReading<W extends World> {
     this.striking.unseen.add(member);
   }
 
-  /** Notes the levels after everything of one moment has happened. */
+  /** Records the rewards after all events of one instant. */
   private look(): void {
     this.recoveries();
     const { row, times, rows, simulation } = this;

@@ -2,25 +2,28 @@ import { Mark } from "../../../cluster/vocabulary.js";
 import { DOWN } from "../../../kernel/model.js";
 import type { Simulation } from "../simulation.js";
 
-/** One incident played: seconds from the fault; NaN for what did not happen. */
+/** The timeline of one simulated incident, in seconds from the fault; NaN for what did not happen. */
 export interface Incident {
   readonly detected: number;
-  /** The service serves again; 0 where it was never down. */
+  /** When the service was restored; 0 if it was never down. */
   readonly restored: number;
-  /** Its clients are served again; 0 where they always were. Of a model without clients it never happens. */
+  /** When the clients were served again; 0 if they always were. It never happens in a model without clients. */
   readonly reached: number;
-  /** How many of these seconds the service was down; +Infinity where it is down for good. */
+  /** Seconds for which the service was down; +Infinity if it never recovered. */
   readonly down: number;
-  /** It was restored where it was: nobody took it over. */
+  /** True if the service was restored in place, without a failover. */
   readonly kept: boolean;
 }
 
-/** When an incident is over: as soon as the service serves again, or when its clients are back. */
+/** When an incident counts as over: when the service is restored, or when its clients are served again. */
 export type IncidentEnd = "restored" | "reached";
 
 const MOST_EVENTS = 1_000_000;
 
-/** Plays one incident of a protocol to its end; `hear` is told of every mark, with the seconds from the fault. */
+/**
+ * Simulates one incident of a failover protocol to its end. `onMark` receives every mark with the seconds since the
+ * fault.
+ */
 export function playIncident(
   simulation: Simulation,
   replication: number,
@@ -43,7 +46,7 @@ export function playIncident(
   simulation.reset(replication);
   while (Number.isNaN(at[end]) && simulation.events < MOST_EVENTS) {
     model.measure(simulation.world, levels);
-    // Where nothing is due any more, what is now stays so.
+    // If nothing is due any more, the current state lasts forever.
     if (levels[DOWN]! > 0) down += levels[DOWN]! * (simulation.due - simulation.now);
     if (simulation.due === Number.POSITIVE_INFINITY) break;
     simulation.step();

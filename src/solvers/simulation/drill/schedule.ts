@@ -4,23 +4,23 @@ import type { Law } from "../../../kernel/distributions/law.js";
 import type { Declare, Model } from "../../../kernel/model.js";
 import type { World } from "../../../kernel/world.js";
 
-/** An activity of a model that happens at set times, whatever its handlers say. Seconds. */
+/** An activity that fires at set times, independently of the model's handlers. Times are in seconds. */
 export interface Appointment {
   readonly activity: number;
   readonly subject: number;
-  /** When it happens first. */
+  /** When it first fires. */
   readonly at: number;
-  /** From one time to the next; without it, it happens once. */
+  /** The time between repetitions; if absent, it fires once. */
   readonly every?: Law | undefined;
-  /** It happens no more from this time on. */
+  /** It does not fire from this time on. */
   readonly until: number;
-  /** What happens so long after each time. */
+  /** A follow-up activity that fires `delay` seconds after each occurrence. */
   readonly after?: { readonly activity: number; readonly delay: number } | undefined;
 }
 
 /**
- * The same model with appointments, each an activity of its own: its streams are named apart, so that nobody else's draws
- * move. A simulation of it is an ordinary one.
+ * Extends a model with scheduled activities, so that an ordinary simulation can run them. Each has its own named random
+ * streams, so no other draws change.
  */
 export function scheduled<W extends World>(model: Model<W>, appointments: readonly Appointment[]): Model<W> {
   const first = model.activities.length;
@@ -36,7 +36,7 @@ export function scheduled<W extends World>(model: Model<W>, appointments: readon
     begin(world, declare) {
       model.begin(world, declare);
       for (const [i, { at, every, until }] of appointments.entries()) {
-        // Timed even at 0 s, so that the world is seen once before it is struck.
+        // Timed even at 0 s, so that the world is observed once before the fault.
         declare.start(first + 2 * i, 0, deterministic({ value: at }));
         if (every && until < Number.POSITIVE_INFINITY) declare.start(ends + i, 0, lasting(until));
       }
@@ -57,10 +57,10 @@ export function scheduled<W extends World>(model: Model<W>, appointments: readon
 
 const WHOLE = 0;
 
-/** Exactly so many seconds; none: at once. */
+/** Returns a delay of exactly `seconds`; an immediate one for 0. */
 const lasting = (seconds: number): Law => (seconds > 0 ? deterministic({ value: seconds }) : immediate());
 
-/** The same model with its failure clocks standing still: nothing strikes by itself. */
+/** Returns the model with its failure clocks disabled, so that nothing fails at random. */
 export function withoutClocks<W extends World>(model: Model<W>): Model<W> {
   const isClock = model.activities.map(({ clock }) => clock === true);
   let of: Declare | undefined;

@@ -3,7 +3,10 @@ import { Bins } from "../../../kernel/statistics/durations/bins.js";
 
 const SIZE = 256;
 
-/** Durations on their way to the bins, which are too many for the cache of a processor: it waits for them less where it asks for many at once. */
+/**
+ * Buffers durations before they go into histogram bins. The bins do not fit in the CPU cache, and the misses cost less
+ * when many overlap.
+ */
 export class Batch {
   private readonly bins: Bins = new Bins();
   private readonly waiting: Float64Array = new Float64Array(SIZE);
@@ -14,7 +17,7 @@ export class Batch {
     if (this.count === SIZE) this.counted();
   }
 
-  /** The bins, with all that has been added. */
+  /** Adds the buffered durations and returns the bins. */
   counted(): Bins {
     const { bins, waiting, count } = this;
     this.count = 0;

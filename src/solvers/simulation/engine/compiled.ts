@@ -1,2 +1,5 @@
-/** `entry.ts` and all that it uses as a module of WebAssembly, in base64. The build writes it here, but not for the page. */
+/**
+ * `entry.ts` and its imports compiled to a WebAssembly module, in base64. The build fills it in, except for the web
+ * page.
+ */
 export const COMPILED: string = "";

@@ -1,15 +1,21 @@
 import type { int } from "../../../kernel/portable.js";
 import { Choice, Deed, Script, type State } from "./scripts.js";
 
-/** What a running handler tells. Where that is to be kept it becomes scripts; else the same deed and choice serve again and again. */
+/**
+ * Receives the declarations of a running handler. If they are to be memoized, it builds scripts from them; otherwise it
+ * reuses one action and one choice object.
+ */
 export class Draft {
-  /** The choice that is being told. */
+  /** The choice being declared. */
   choice: Choice = new Choice();
   private readonly loose: Deed = new Deed();
-  /** The script since the last choice, and its last deed; null where it is not kept. */
+  /** The script since the last choice, and its last action; null if nothing is being recorded. */
   private script: Script | null = null;
   private last: Deed | null = null;
-  /** What that script follows: the branch `way` of a choice, or else the activity `way` in a state. */
+  /**
+   * Where that script attaches: to branch `branch` of the choice `after`, or else to the activity with that id in
+   * `state`.
+   */
   private after: Choice | null = null;
   private state: State | null = null;
   private way: int = 0;
@@ -27,7 +33,7 @@ export class Draft {
     this.last = null;
   }
 
-  /** The next one, to be filled in. */
+  /** Returns the next action, for the caller to fill in. */
   deed(): Deed {
     const { script, last } = this;
     if (!script) return this.loose;
@@ -38,7 +44,7 @@ export class Draft {
     return deed;
   }
 
-  /** A branch of the choice has been drawn. */
+  /** Called when a branch of the choice has been drawn. */
   chosen(branch: int): void {
     const { script, choice } = this;
     if (script) {

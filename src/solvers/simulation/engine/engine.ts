@@ -4,17 +4,17 @@ import * as entry from "./entry.js";
 import type { Host } from "./runner.js";
 import type { Accounts } from "./sums.js";
 
-/** An array of the engine, to be asked for at each use: the memory of WebAssembly moves when it grows. */
+/** Returns an array of the engine. Call it at each use, because WebAssembly memory moves when it grows. */
 export type Shared<Numbers> = () => Numbers;
 
-/** `entry.ts`, as WebAssembly or as JavaScript. Both give the same bits. */
+/** The functions of `entry.ts`, running as WebAssembly or as JavaScript. Both give identical results. */
 export interface Engine {
   readonly calls: typeof entry;
   ints(array: Int32Array): Shared<Int32Array>;
   floats(array: Float64Array): Shared<Float64Array>;
-  /** Names those whom the next calls call back. */
+  /** Sets the objects that subsequent engine calls call back into. */
   serve(host: Host, books: Bill & Accounts): void;
-  /** What stands for one of them in a call. */
+  /** Returns the value that represents a callback object in an engine call. */
   handle<One extends object>(one: One): One;
 }
 
@@ -26,12 +26,15 @@ export const scripted: Engine = {
   handle: (one) => one,
 };
 
-/** Nothing in an instance is freed before all of it is: it takes no more models once they hold so many bytes. */
+/**
+ * Memory in an instance is freed only with the whole instance, so it takes no more models once it holds this many
+ * bytes.
+ */
 const FULL = 4 << 20;
-/** Bytes that a model may need from the start: addresses have 31 bits. */
+/** The most bytes that a model may need initially, since addresses have 31 bits. */
 const MOST_BYTES = 256 << 20;
 
-/** What is used here of WebAssembly, whose types come only with those of a browser. */
+/** The parts of the WebAssembly API used here. Its types ship only with the DOM library. */
 declare const WebAssembly: {
   Module: new (bytes: Uint8Array) => object;
   Instance: new (module: object, imports: object) => { readonly exports: unknown };
@@ -39,7 +42,7 @@ declare const WebAssembly: {
 
 interface Exports {
   readonly memory: { readonly buffer: ArrayBuffer };
-  /** Bytes that are taken. */
+  /** Returns the number of bytes allocated. */
   used(): number;
 }
 
@@ -88,7 +91,7 @@ class Compiled implements Engine {
   ): Shared<View> {
     const { memory } = this.calls;
     const length = this.lengthAt(address);
-    // A view of memory that has moved is empty. One of no elements stays this one, which does not move.
+    // A view becomes empty when the memory moves. A zero-length array keeps this initial view, which never moves.
     let view = new Kind(new ArrayBuffer(0));
     return () => {
       if (view.length !== length) view = new Kind(memory.buffer, address, length);
@@ -96,7 +99,7 @@ class Compiled implements Engine {
     };
   }
 
-  /** Of an array its elements, of a string its bytes. */
+  /** Returns the length of an array in elements, or of a string in bytes. */
   private lengthAt(address: number): number {
     return new Int32Array(this.calls.memory.buffer, address - 4, 1)[0]!;
   }
@@ -119,8 +122,8 @@ let newest: Compiled | undefined;
 let isRefused = COMPILED === "";
 
 /**
- * An engine for a model that needs about so many bytes. It is JavaScript where WebAssembly is not to be had: a system may forbid it, or
- * the 10 GB of addresses that it reserves (`ulimit -v`).
+ * Returns an engine for a model that needs about `bytes` bytes. Falls back to JavaScript if WebAssembly is unavailable:
+ * a system may forbid it, or the 10 GB of address space that it reserves (`ulimit -v`).
  */
 export function engineFor(bytes: number): Engine {
   if (isRefused || !(bytes <= MOST_BYTES)) return scripted;

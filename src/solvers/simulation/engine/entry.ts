@@ -1,4 +1,5 @@
-// All that the engine offers. WebAssembly takes and gives bare numbers: there an object is its address, and a host is whom `engine.ts` has named.
+// The engine's exported interface. WebAssembly passes only numbers: there an object is its address, and the host is
+// whichever object `selectWasmOrJsEngine.ts` has registered.
 
 import type { int } from "../../../kernel/portable.js";
 import { BINS, PACKED } from "../../../kernel/statistics/durations/bins.js";
@@ -43,7 +44,7 @@ export function events(runner: Runner): int {
   return runner.events;
 }
 
-/** Behind the width of a row stands a `Sight`. */
+/** The parameters after the row width are those of `OutageTrackerArgs`. */
 export function newSums(
   runner: Runner,
   width: int,
@@ -75,7 +76,7 @@ export function begin(sums: Sums, replication: number, from: number, ofAllAges: 
   sums.begin(replication, from, ofAllAges);
 }
 
-/** True: the replication is over, and its sums are there. */
+/** Advances the replication. Returns true if it has finished and its sums are ready. */
 export function follow(sums: Sums, most: int): boolean {
   if (!sums.follow(most)) return false;
   sums.finish();
@@ -84,7 +85,10 @@ export function follow(sums: Sums, most: int): boolean {
 
 const OCTAVE = new Float64Array(BINS * PACKED);
 
-/** Takes the n-th octave out of some durations, and packs it into `octave()`. @returns where it ends there; −1: there are no more. */
+/**
+ * Removes the n-th octave from a duration histogram and packs it into `getHistogramOctaveBuffer()`.
+ * @returns the end index in that buffer; −1 if there are no more octaves.
+ */
 export function drain(sums: Sums, which: int, n: int): int {
   const bins = sums.paths.durations[which].counted();
   if (n >= bins.opened.length) return -1;

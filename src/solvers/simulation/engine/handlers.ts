@@ -10,16 +10,20 @@ import { Memo } from "./memo.js";
 import type { Host, Runner } from "./runner.js";
 import { NEW, UNKNOWN, Verb } from "./terms.js";
 
-// Constants of this module, not fields of another's object: the compiler then knows their values in the hot paths.
+// Module constants rather than fields of an imported object, so that the JIT compiler can inline their values in hot
+// paths.
 const { START_IMMEDIATE, START_EXPONENTIAL, START_DETERMINISTIC, START_UNIFORM, START_LOGNORMAL, START_OTHER } = Verb;
 const { CANCEL, SCALE, MARK, MARK_RENUMBERED, EXCHANGE } = Verb;
 
-/** Bytes that they take in a script, about. */
+/** Approximate sizes in a script, in bytes. */
 const [DEED, CHOICE, WEIGHT] = [64, 300, 16];
 
 const stream = new Stream();
 
-/** A model and its world, as a runner calls on them: runs handlers, and tells it what they declare. */
+/**
+ * Connects the engine's event loop to a model and its world: runs handlers in JavaScript and forwards what they
+ * declare.
+ */
 export class Handlers implements Host, Declare {
   readonly runner: Runner;
   readonly levels: Shared<Float64Array>;
@@ -30,14 +34,17 @@ export class Handlers implements Host, Declare {
   private readonly world: World;
   private readonly newCells: Int32Array;
   private readonly memo: Memo;
-  /** The state that the cells are in, where that has a number. */
+  /** The id of the state that the cells currently hold, if it has one. */
   private loaded = UNKNOWN;
-  /** Will the script of the present handler be kept? */
+  /** Whether the current handler's script is being recorded. */
   private isKept = false;
-  /** Laws that the engine cannot draw from: those of scripts that are kept, and behind them the one last met. */
+  /**
+   * Distributions that the engine cannot sample itself: those of recorded scripts, followed by the most recent other
+   * one.
+   */
   private readonly laws: Law[] = [];
   private readonly numbers = new Map<Law, number>();
-  /** The group whose members are renumbered, and the marks that name one. */
+  /** The group whose members are renumbered, and the marks whose subject is one of them. */
   private readonly group: number;
   private readonly marks: readonly number[];
 

@@ -1,45 +1,45 @@
 import { Words } from "../../../kernel/words.js";
 import { NEW, UNKNOWN } from "./terms.js";
 
-/** Bytes that states and their scripts may take. */
+/** Memory budget for states and their scripts, in bytes. */
 const ROOM = 16 << 20;
-/** A world of more cells has too many states. */
+/** A world with more cells has too many states to cache. */
 const MOST_CELLS = 4000;
 /**
- * In a world of more than a few cells, a state of which more than so many are not as usual hardly comes again: a zone has failed, and its
- * nodes are found out in any order.
+ * In a world with more than `smallWorld` cells, a state that differs from the baseline in more than `cells` cells
+ * rarely recurs. For example, a zone has failed and its nodes are detected in arbitrary order.
  */
 const NEAR = { few: 500, unusual: 48 } as const;
-/** Bytes that a state takes beside its cells. */
+/** Bytes that a state takes in addition to its cells. */
 const STATE = 100;
 /**
- * To look a state up costs as much as several activities that are recalled save. So many are allowed: at first, for each activity, and for
- * each that is recalled, the first ones more. A model with too many states loses a few per cent.
+ * A lookup costs as much as several replayed activities save. This is the number of lookups allowed: initially, per
+ * event, and per replayed event, with a bonus for the first ones. A model with too many states loses a few percent.
  */
 const MISSES = { atFirst: 200, simulated: 0.003, recalled: 0.15, early: { each: 4, most: 3000 } } as const;
-/** One that has stopped goes on once so many are allowed again: a single one would teach it nothing. */
+/** After a pause, lookups resume only once this many are allowed again. A single one would achieve nothing. */
 const RESUME = 200;
 
-/** The number of the first state that is met. */
+/** The id of the first state encountered. */
 const FIRST = NEW + 1;
 
-/** Stands for the activity that leaves a state where there are several. */
+/** Stands for the activity that leaves a state if there are several. */
 const SEVERAL = -1;
 
 /**
- * Numbers the states of a world, for as long as they come again often enough. Of each it keeps the cells that are not as usual, which is as
- * in the first: where hundreds of nodes are well and one is not, these are few.
+ * Assigns ids to the states of a world, for as long as they recur often enough. It stores only the cells that differ
+ * from the first state seen, which are few when one node out of hundreds has failed.
  */
 export class Memo {
   private readonly states = new Words();
   private usual: Int32Array | undefined;
-  /** Of a state, place and value of each cell that differs. */
+  /** Scratch encoding of a state: the index and value of each cell that differs from the baseline. */
   private readonly word: Int32Array;
-  /** Letters of a state that may come again. */
+  /** The longest encoding of a state that is likely to recur. */
   private readonly longest: number;
-  /** By state, the activity whose script is kept. */
+  /** For each state, the activity whose script is recorded. */
   private readonly leftBy: number[] = [];
-  /** Bytes that are left. */
+  /** Remaining memory budget. */
   private room = ROOM;
   private fired = 0;
   private misses = 0;
@@ -53,7 +53,10 @@ export class Memo {
     this.longest = 2 * (cells.length > NEAR.few ? NEAR.unusual : cells.length);
   }
 
-  /** A handler is about to run. Is it worth looking up the state that it leaves? @param events so far, recalled ones too. */
+  /**
+   * Called before a handler runs. Returns whether it is worth looking up the resulting state.
+   * @param events the number of events so far, including replayed ones.
+   */
   pays(events: number): boolean {
     const recalled = Math.max(0, events - this.fired++);
     const { atFirst, simulated, early } = MISSES;
@@ -63,7 +66,10 @@ export class Memo {
     return !this.isResting;
   }
 
-  /** Will its script be kept? A state that is left by a second activity needs a table of all. */
+  /**
+   * Returns whether to record an activity's script in a state. A state with a second script needs a table of all
+   * activities.
+   */
   keeps(state: number, activity: number): boolean {
     if (state === UNKNOWN || this.room <= 0) return false;
     if (state !== NEW && this.states.lettersOf(state - FIRST).length > this.longest) return false;
@@ -73,7 +79,10 @@ export class Memo {
     return true;
   }
 
-  /** The state that the cells are in; `UNKNOWN` where it is not worth a number. @param isNeeded true where a script ends in it. */
+  /**
+   * Returns the id of the state in the cells, or `UNCACHED_STATE_ID` if it is not worth an id.
+   * @param isNeeded true if a script ends in this state.
+   */
   find(isNeeded: boolean): number {
     const { states, cells, word } = this;
     this.usual ??= cells.slice();
@@ -93,12 +102,12 @@ export class Memo {
     return FIRST + states.numberOf(word, 0, end);
   }
 
-  /** So many bytes more are kept. */
+  /** Charges bytes to the memory budget. */
   take(bytes: number): void {
     this.room -= bytes;
   }
 
-  /** Puts a state into the cells. */
+  /** Writes a state into the cells. */
   load(state: number): void {
     const { cells } = this;
     const word = this.states.lettersOf(state - FIRST);

@@ -13,27 +13,34 @@ import { type Worth, Worths } from "./worth.js";
 const { START_IMMEDIATE, START_EXPONENTIAL, START_DETERMINISTIC, START_UNIFORM, START_LOGNORMAL } = Verb;
 const { CANCEL, SCALE, MARK, MARK_RENUMBERED, EXCHANGE } = Verb;
 
-/** In the state `NEW` it stands for the beginning. */
+/** In the state `INITIAL_STATE_ID`, this timer stands for the start of the replication. */
 const BEGINNING = new Timer(0);
 
-/** What only JavaScript can do: all that needs the model. States are numbered by it, from `NEW` on. */
+/**
+ * The callbacks into JavaScript, for everything that needs the model. The host assigns state ids, starting at
+ * `INITIAL_STATE_ID`.
+ */
 export interface Host {
   /**
-   * Runs the handler of an activity in a state, or on the cells as they are, and tells the runner what that declares.
-   * @param events so far, in all replications. @returns the state that it leaves; `UNKNOWN` where that is not to be remembered.
+   * Runs an activity's handler in a state, or on the cells as they are, and passes its declarations to the event loop.
+   * @param events the number of events so far, over all replications.
+   * @returns the resulting state, or `UNCACHED_STATE_ID` if it is not to be cached.
    */
   fire(activity: int, state: int, events: number): int;
-  /** Writes `levels` of `Worths`: those of the model, and while it is down the causes of a second. */
+  /**
+   * Writes the reward buffer of `RewardVectorCache`: the model's rewards and, while it is down, the causes of one
+   * second of downtime.
+   */
   measure(state: int): void;
-  /** Draws from a law, with a stream that stands at `position` of the runner and leaves it there. */
+  /** Samples a distribution, using and updating the stream state in the event loop's `streamState`. */
   sample(law: int): number;
   isClock(activity: int): boolean;
 }
 
 /**
- * Takes a replication from activity to activity. What a handler declares is done, and may be written down as a script. A handler goes by
- * nothing but the cells of the world and the branches drawn, so where a state comes again its script is played without it. Delays and
- * branches are drawn anew: no result depends on what is remembered.
+ * Advances a replication from event to event, memoizing handlers. A handler's declarations are executed and may be
+ * recorded as a script. A handler depends only on the world's cells and the branches drawn, so when a state recurs its
+ * script is replayed instead. Delays and branches are always drawn afresh, so no result depends on what is cached.
  */
 export class Runner extends Timers {
   readonly streams: KeyedStreams;
@@ -42,22 +49,25 @@ export class Runner extends Timers {
   readonly position: Int32Array = new Int32Array(4);
 
   private paths: Paths<Batch> | null = null;
-  /** Are clocks that start now of any age? */
+  /** Whether failure clocks that start now get a random age. */
   private ofAllAges: boolean = false;
-  /** Activities of the replications before this one. */
+  /** Number of events in earlier replications. */
   private earlier: number = 0;
-  /** Of each member that is renumbered the number that it began with. */
+  /** The original index of each renumbered member. */
   private readonly names: Int32Array;
-  /** By their numbers. */
+  /** Cached states, by id. */
   private readonly states: State[] = [];
-  /** Null while it is `UNKNOWN`. */
+  /** The current state; null while it is `UNCACHED_STATE_ID`. */
   private state: State | null = null;
 
-  /** The branches that the present activity has drawn, and how many of them its handler has not come to yet: so far its script is known. */
+  /**
+   * The branches drawn for the current activity, and how many of them its handler has yet to reach. Up to that point
+   * its script has already been replayed.
+   */
   private readonly drawn: int[] = [];
   private behind: int = 0;
 
-  /** All are numbers of things of the model; `members` are those that are renumbered. */
+  /** All parameters but `host` are counts from the model; `members` is the number of renumbered members. */
   constructor(
     private readonly host: Host,
     private readonly activities: int,
@@ -73,7 +83,10 @@ export class Runner extends Timers {
     this.states.push(new State(NEW, 1));
   }
 
-  /** The next step begins a replication, with everything new or with clocks of all ages; it is not counted as an activity. */
+  /**
+   * Makes the next step start a replication, with everything new or with failure clocks of random ages. That step is
+   * not counted as an event.
+   */
   reset(replication: number, ofAllAges: boolean, paths: Paths<Batch>): void {
     this.earlier += this.events;
     this.clear();
@@ -87,7 +100,7 @@ export class Runner extends Timers {
     this.events = -1;
   }
 
-  /** Lets the activity that is due happen, and every immediate one that follows from it. */
+  /** Fires the activity that is due, and then all resulting immediate activities. */
   step(): void {
     this.paths!.now = this.due;
     for (let activity = this.endDue(), before = 0; ; activity = this.endImmediate(before++)) {
@@ -98,14 +111,14 @@ export class Runner extends Timers {
     this.lookAhead();
   }
 
-  /** What the world is worth until the next step. */
+  /** Returns the world's rewards, which hold until the next step. */
   worth(): Worth {
     const { state } = this;
     if (state) if (state.worth) return state.worth!;
     return this.measured();
   }
 
-  /** For the host: a handler declares something. */
+  /** Called by the host when a handler declares an action. */
   declared(verb: int, what: int, subject: int, speed: number, first: number, second: number): void {
     if (this.behind > 0) return;
     const told = this.draft.deed();
@@ -119,12 +132,12 @@ export class Runner extends Timers {
     this.perform(told);
   }
 
-  /** For the host: the next branch of a choice. */
+  /** Called by the host with the weight of the next branch of a choice. */
   weigh(weight: number): void {
     if (this.behind === 0) this.draft.choice.weights.push(weight);
   }
 
-  /** For the host: a handler chooses one of these branches. */
+  /** Called by the host when a handler chooses among the branches just added. */
   choose(stream: int, subject: int, isRenumbered: boolean): int {
     const { drawn, draft } = this;
     const { choice } = draft;
@@ -137,7 +150,7 @@ export class Runner extends Timers {
     return branch;
   }
 
-  /** Plays the script of an activity, choice by choice, as far as it is known. */
+  /** Replays an activity's script, choice by choice, as far as it is recorded. */
   private happen(activity: int): void {
     const { state, drawn } = this;
     let choice: Choice | null = null;
@@ -160,7 +173,7 @@ export class Runner extends Timers {
     this.learn(activity, choice);
   }
 
-  /** Has the handler do the rest: all of it, or what follows the branch last drawn. */
+  /** Runs the handler for the unrecorded part: all of it, or what follows the last branch drawn. */
   private learn(activity: int, choice: Choice | null): void {
     const { state, states, drawn } = this;
     this.draft.begin(state, choice, choice ? drawn[drawn.length - 1] : activity);
@@ -193,7 +206,7 @@ export class Runner extends Timers {
     else this.startTimed(deed.timer, this.life(deed), deed.speed);
   }
 
-  /** As `sample` of the law has it. */
+  /** Draws a delay exactly as the distribution's own `sample` would. */
   private life(deed: Deed): number {
     const { verb } = deed;
     if (verb === START_EXPONENTIAL) return this.streams.of(deed.what).exponential() * deed.first;

@@ -4,7 +4,7 @@ import type { Worth } from "./worth.js";
 
 const NO_TIMER = new Timer(-1);
 
-/** One thing that a handler declares: `Verb` says what. */
+/** One recorded declaration of a handler. `HandlerActionOpcode` lists the kinds. */
 export class Deed {
   verb: int = 0;
   next: Deed | null = null;
@@ -16,32 +16,32 @@ export class Deed {
   second: number = 0;
 }
 
-/** What a handler declares, up to the state that it leaves or else up to a choice. */
+/** A handler's recorded declarations, up to the resulting state or up to a choice. */
 export class Script {
   deeds: Deed | null = null;
   state: State | null = null;
   choice: Choice | null = null;
 }
 
-/** Where a handler draws one of several branches. */
+/** A point in a script where the handler draws one of several branches. */
 export class Choice {
-  /** The first stream of its kind, and its subject, which may be renumbered. */
+  /** The first random stream of this kind of choice, and the subject, which may be renumbered. */
   stream: int = 0;
   subject: int = 0;
   isRenumbered: boolean = false;
   readonly weights: number[] = [];
-  /** What follows on each branch; null until that is met. */
+  /** The script that follows each branch; null until that branch is first taken. */
   readonly scripts: (Script | null)[] = [];
 }
 
-/** A world that has been met, by the number that the host gave it. */
+/** A world that has been encountered, with the id that the host gave it. */
 export class State {
-  /** Null until it is measured. */
+  /** The state's rewards; null until they are measured. */
   worth: Worth | null = null;
-  /** Most states are left by one activity nearly always: the first that was met stands here, close at hand. */
+  /** Most states are nearly always left by the same activity, so the first one seen is stored inline. */
   private usual: int = -1;
   private usualScript: Script | null = null;
-  /** Those of the others, by activity; empty while there are none. */
+  /** The scripts of the other activities, by id; empty while there are none. */
   private readonly scripts: (Script | null)[] = [];
 
   constructor(
@@ -49,7 +49,7 @@ export class State {
     private readonly activities: int,
   ) {}
 
-  /** What the handler of an activity does here; null until that is met. */
+  /** Returns an activity's script in this state, or null if it is not recorded. */
   scriptOf(activity: int): Script | null {
     if (activity === this.usual) return this.usualScript;
     return this.scripts.length === 0 ? null : this.scripts[activity];

@@ -6,7 +6,8 @@ import { Batch } from "./batch.js";
 import type { Runner } from "./runner.js";
 import type { Worth } from "./worth.js";
 
-// Constants of this module, not fields of another's object: the compiler then knows their values in the hot paths.
+// Module constants rather than fields of an imported object, so that the JIT compiler can inline their values in hot
+// paths.
 const {
   LEVELS,
   EVENTS,
@@ -21,34 +22,34 @@ const {
 } = Column;
 const { YEARLY } = Collected;
 
-/** Activities that may follow the horizon before an outage that does not end is given up. */
+/** Number of events beyond the horizon after which an unending outage is abandoned. */
 const FOLLOW_LIMIT = 1_000_000;
 
-/** Those who keep account of what is no average of a level. */
+/** Callbacks to the accounts, which track quantities that are not time averages of a reward. */
 export interface Accounts {
-  /** From one time to another the world is worth `levels` of `Worths`. */
+  /** Reports an interval during which the world had the rewards in the buffer of `RewardVectorCache`. */
   pass(from: number, to: number): void;
-  /** Does something go on that counts? */
+  /** Returns whether something that counts is still in progress. */
   areOpen(): boolean;
 }
 
-/** Follows one replication after another, and adds up a row for each. */
+/** Runs replications and integrates the rewards of each over time into a row of sums. */
 export class Sums {
-  /** Null: there are none. */
+  /** Null if there are no accounts. */
   accounts: Accounts | null = null;
-  /** Of each whole year of the long run, and behind them of the rest. */
+  /** Downtime in each whole year of the observation period, followed by that of the remainder. */
   readonly yearDown: Float64Array;
 
-  /** The long run of the present replication, and its middle. */
+  /** The start, end and midpoint of the current replication's observation period. */
   private from: number = 0;
   private end: number = 0;
   private middle: number = 0;
-  /** The year of the long run in which downtime was last charged, and its end. */
+  /** The year to which downtime was last charged, and its end. */
   private year: int = 0;
   private yearEnd: number = 0;
   private down: int = 0;
   private downSince: number = 0;
-  /** Activities behind the end. */
+  /** Number of events fired beyond the end of the period. */
   private followed: int = 0;
 
   constructor(
@@ -61,12 +62,12 @@ export class Sums {
     this.yearDown = new Float64Array(years + 1);
   }
 
-  /** From now on durations are collected. */
+  /** Starts collecting durations in histograms. */
   collect(): void {
     for (let which = 0; which <= YEARLY; which++) this.paths.durations.push(new Batch());
   }
 
-  /** A replication begins, whose long run begins at `from`. */
+  /** Starts a replication whose observation period begins at `from`. */
   begin(replication: number, from: number, ofAllAges: boolean): void {
     this.from = from;
     this.end = from + this.horizon;
@@ -83,7 +84,7 @@ export class Sums {
     this.follow(-1);
   }
 
-  /** Goes on until there have been more than so many activities, or the replication is over: true. */
+  /** Runs until more than `max` events have fired or the replication is over. Returns true if it is over. */
   follow(most: int): boolean {
     const { runner } = this;
     for (;;) {
@@ -98,7 +99,10 @@ export class Sums {
     return true;
   }
 
-  /** Behind the end a replication is followed while outages go on that count. One that lasts no time is begun all the same. */
+  /**
+   * Returns whether to continue beyond the end, which is needed while counted outages are in progress. A replication of
+   * zero length is still started.
+   */
   private goesOn(): boolean {
     const { runner, accounts } = this;
     if (runner.events < 0) return true;
@@ -114,7 +118,7 @@ export class Sums {
     this.paths.finish();
   }
 
-  /** Looks at the world after an activity and everything that followed at once. */
+  /** Observes the world after an activity and all resulting immediate ones. */
   private look(): Worth {
     const worth = this.runner.worth();
     if (worth.down !== this.down) this.turned(worth.down);
@@ -128,7 +132,7 @@ export class Sums {
     this.accounts!.pass(now, due);
   }
 
-  /** Adds the time until the next activity, during which nothing happens. */
+  /** Accumulates the rewards until the next event. */
   private pass(worth: Worth): void {
     const { row, horizon, middle } = this;
     const { now, due } = this.runner;
@@ -148,7 +152,7 @@ export class Sums {
     }
   }
 
-  /** Adds a share of the services being down to the years it falls in, when the present one is over. */
+  /** Adds the downtime of a fraction of the services to the years it spans, when it extends beyond the current year. */
   private chargeYears(from: number, to: number, share: number): void {
     let begin = from;
     while (to > this.yearEnd) {

@@ -1,29 +1,32 @@
-// What the engine and those who call it agree on.
+// Constants shared by the engine and its callers.
 
-/** Stands for a state that is not remembered: it is in the cells of the world alone. */
+/** The id of a state that is not cached and exists only in the world's cells. */
 export const UNKNOWN = -1;
-/** The state before a replication. Any activity in it stands for the beginning. */
+/** The id of the state before a replication starts. Any activity in it stands for the start. */
 export const NEW = 0;
 
-/** What a deed is, and what it holds for that. */
+/** The kinds of `RecordedHandlerAction`, and how each uses its fields. */
 export const Verb = {
-  /** The activity `what` starts at `speed`, and lasts no time. */
+  /** Starts the activity `target` at `speed`, with zero duration. */
   START_IMMEDIATE: 0,
-  /** The same with a law, of which `first` is the mean; */
+  /** Starts the activity with an exponential distribution of mean `first`. */
   START_EXPONENTIAL: 1,
-  /** the value; */
+  /** Starts the activity with the fixed duration `first`. */
   START_DETERMINISTIC: 2,
-  /** the least, and `second` the greatest; */
+  /** Starts the activity with a uniform distribution from `first` to `second`. */
   START_UNIFORM: 3,
-  /** the median, and `second` sigma; */
+  /** Starts the activity with a lognormal distribution of median `first` and sigma `second`. */
   START_LOGNORMAL: 4,
-  /** the number by which the host knows it. */
+  /** Starts the activity with the distribution that the host knows by the id `first`. */
   START_OTHER: 5,
   CANCEL: 6,
   SCALE: 7,
-  /** The mark `what` of `subject`, which in the second is renumbered (`Model.renumbering`). */
+  /**
+   * Emits the mark `target` for `subject`. With `MARK_RENUMBERED` the subject is a renumbered member
+   * (`Model.renumbering`).
+   */
   MARK: 8,
   MARK_RENUMBERED: 9,
-  /** The members `what` and `subject` have changed numbers. */
+  /** The members `target` and `subject` have swapped indices. */
   EXCHANGE: 10,
 } as const;

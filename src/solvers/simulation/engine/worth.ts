@@ -1,13 +1,13 @@
 import { DOWN, SERVICE_DOWN } from "../../../kernel/model.js";
 import type { int } from "../../../kernel/portable.js";
 
-/** What a second of a world adds to each level and, while it is down, to each cause. */
+/** The rate at which a world adds to each reward and, while it is down, to each cause of downtime, stored sparsely. */
 export class Worth {
-  /** 1 while the whole is down, else 0. */
+  /** 1 while the whole system is down, otherwise 0. */
   down: int = 0;
-  /** The share of the services that are down. */
+  /** The fraction of services that are down. */
   share: number = 0;
-  /** The levels and causes that are not 0, and their places: the first `count` of each. */
+  /** The nonzero rewards and causes and their indices, in the first `count` elements of each array. */
   count: int = 0;
   readonly values: Float64Array;
   readonly places: Int32Array;
@@ -17,7 +17,7 @@ export class Worth {
     this.places = new Int32Array(room);
   }
 
-  /** Becomes that of some levels, and of the causes behind them. */
+  /** Fills this vector from a dense array of rewards followed by causes. */
   read(levels: Float64Array, firstCause: int): void {
     this.down = levels[DOWN] > 0 ? 1 : 0;
     this.share = levels[SERVICE_DOWN];
@@ -48,12 +48,12 @@ export class Worth {
 
 const MOST_SHARED = 64;
 
-/** Makes worths of what the host has measured. */
+/** Turns the host's measurements into sparse reward vectors, sharing equal ones. */
 export class Worths {
-  /** The levels, then the causes. */
+  /** The rewards followed by the causes, as written by the host. */
   readonly levels: Float64Array;
   private readonly newest: Worth;
-  /** Many states share a few, which then stay in the cache of the processor. */
+  /** Many states share a few vectors, which then stay in the CPU cache. */
   private readonly shared: Worth[] = [];
 
   constructor(
@@ -64,13 +64,13 @@ export class Worths {
     this.newest = new Worth(firstCause + causes);
   }
 
-  /** That of the levels as they are, until the next call. */
+  /** Returns the vector for the current buffer, valid until the next call. */
   measured(): Worth {
     this.newest.read(this.levels, this.firstCause);
     return this.newest;
   }
 
-  /** The same for good. */
+  /** Returns a vector for the current buffer that stays valid. */
   kept(): Worth {
     const { shared } = this;
     const measured = this.measured();

@@ -1,39 +1,46 @@
 import type { Interval } from "../../../kernel/statistics/interval.js";
 
 /**
- * Follows each replication for what is no average of a level: work that is saved, work that waits. It writes sums, a few columns
- * at the end of a replication's row. What only follows from the levels over time is kept here, and handlers know nothing of it.
+ * Tracks a quantity that is not a time average of a reward, such as saved or queued work, through each replication. It
+ * writes sums to a few columns at the end of the replication's row. Its state follows from the rewards over time, so
+ * handlers know nothing of it.
  */
 export interface Account {
-  /** How many columns it has. */
+  /** Number of columns it writes. */
   readonly width: number;
-  /** True while something that counts goes on: the replication is followed past its end until it is over. */
+  /** True while something that counts is in progress. The replication continues beyond its end until that is over. */
   readonly open: boolean;
-  /** A replication begins, all sums 0; its own are row[at] … row[at + width − 1], for the long run from `from` to `end`. */
+  /**
+   * Starts a replication with all sums 0. The account's columns are `row[at]` … `row[at + width − 1]`, and the
+   * observation period is `from` to `end`.
+   */
   begin(row: Float64Array, at: number, from: number, end: number): void;
-  /** From `from` to `to`, in seconds since the start and perhaps past the end, the world is worth `levels`. */
+  /**
+   * Reports that the world had these rewards from `from` to `to`, in seconds since the start and possibly beyond the
+   * end.
+   */
   pass(levels: Float64Array, from: number, to: number): void;
-  /** What all replications come to, by name; what follows without any stands there itself. */
+  /** The account's metrics by name: a function of all replications' sums, or a value if it needs none. */
   readonly figures: Readonly<Record<string, Interval | ((sums: Sums) => Interval)>>;
-  /** Those of the others that follow from a solved chain. */
+  /** Returns those of the simulated metrics that also follow from a solved Markov chain. */
   solved?(chain: Solved): Readonly<Record<string, Interval>>;
 }
 
-/** The long run of a chain. */
+/** The steady state of a Markov chain, as an account sees it. */
 export interface Solved {
-  /** The share of time that is up, and the outages a second. */
+  /** The fraction of time up, and the outages per second. */
   readonly up: number;
   readonly outages: number;
-  /** The mean over time of what a moment is worth, by its levels. */
+  /** Returns the steady-state mean of a function of the rewards. */
   mean(worth: (levels: Float64Array) => number): number;
 }
 
-/** The sums of all replications. */
+/** An account's sums over all replications. */
 export interface Sums {
-  /** Seconds of the long run, of each. */
+  /** Length of each replication's observation period, in seconds. */
   readonly horizon: number;
-  /** Confidence of the intervals. */
+  /** The confidence level for intervals. */
   readonly level: number;
-  /** One column of the account. */
+  /** Returns one of the account's columns, with a value per replication. */
   column(index: number): Float64Array;
 }

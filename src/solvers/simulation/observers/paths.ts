@@ -4,7 +4,8 @@ import { YEAR } from "../../../input/units/time.js";
 import { type int, truncated } from "../../../kernel/portable.js";
 import { CLASSES, Collected, Column, IS_WITH_WHAT_KEPT_IT, NODE } from "./observation.js";
 
-// Constants of this module, not fields of another's object: the compiler then knows their values in the hot paths.
+// Module constants rather than fields of an imported object, so that the JIT compiler can inline their values in hot
+// paths.
 const { FAULT, DETECTED, LOST, DECLARED, RESTORED, PLANNED, SPLIT, SITE_DECLARED, SITE_TAKEN, DISRUPTED, DATA_LOST } =
   Mark;
 const { UNNOTICED, NOTICED } = Mark;
@@ -39,60 +40,63 @@ const {
 const { DETECTION, RECOVERY, OUTAGE, RECOVERY_OF } = Collected;
 const NEVER: number = -1;
 
-/** What lasts longer than a year is met in the next one too, and so on. */
+/** Returns the number of further years that a duration of more than a year reaches into. */
 function yearsAfterFirst(seconds: number): number {
   return seconds < YEAR ? 0 : Math.floor(seconds / YEAR);
 }
 
-/** What durations go to, one by one. */
+/** Receives durations one at a time. */
 export interface Collector {
   add(seconds: number): void;
 }
 
-/** Says what outages cost. */
+/** Callbacks that price outages. */
 export interface Bill {
-  /** A service was down from one time to another, perhaps outside the long run. */
+  /** Reports that a service was down during an interval, possibly outside the observation period. */
   wasDown(service: int, from: number, until: number): void;
-  /** What an outage of so many seconds costs beyond the price of these. */
+  /** Returns what an outage of this length costs on top of the per-second price. */
   dearerBy(seconds: number): number;
 }
 
 /**
- * Figures that have a duration: from a fault to its declaration, from there to the service restored, and outages of
- * each service from beginning to end. What begins in the long run is followed to its end, past the horizon too.
+ * Follows the marks of a simulation to measure durations: from a fault to its detection, from there to the restoration
+ * of the service, and each service's outages from start to end. Whatever starts in the observation period is followed
+ * to its end, even beyond the horizon.
  */
 export class Paths<D extends Collector> {
-  /** The moment at which marks are heard, as told. */
+  /** The current time, which the caller sets before reporting marks. */
   now: number = 0;
-  /** Outages of a service that are still going on and will count. */
+  /** Number of service outages in progress that will be counted. */
   open: int = 0;
-  /** For who gives a list: which of the many columns from `OUTAGES_OF` on have been added to. */
+  /**
+   * If the caller provides a list, it records which of the many columns from `OUTAGES_BY_CLASS` on have been added to.
+   */
   written: int[] | null = null;
-  /** Null: nobody asks. */
+  /** Null if costs are not needed. */
   bill: Bill | null = null;
-  /** By `Collected`, as far as they are wanted. */
+  /** Collectors indexed by `DurationHistogramIndex`; only the first few, or none, may be present. */
   readonly durations: D[] = [];
-  /** Longest recovery time by class of disruption, as told. */
+  /** The RTO of each disruption class, set by the caller. */
   readonly rto: Float64Array = new Float64Array(CLASSES);
   /**
-   * Of each service and whole year of the long run, and in it of each class of disruption, the longest recovery from an outage
-   * that began then. Seconds.
+   * For each service, whole year and disruption class, the longest recovery in seconds from an outage that began in
+   * that year.
    */
   readonly worstOfYears: Float64Array;
-  /** Of each whole year of the long run the money that outages which began in it cost beyond the price of their seconds. */
+  /** For each whole year, what the outages that began in it cost on top of the per-second price. */
   readonly dearerOfYears: Float64Array;
 
-  /** The long run of the present replication. */
+  /** The current replication's observation period. */
   private from: number = 0;
   private end: number = 0;
   private readonly faultAt: Float64Array;
-  /** When each fault that node monitoring does not cover happened, by the subject of `Mark.UNNOTICED`. */
+  /** When each fault that node monitoring does not cover happened, by the subject of the `WIDE_FAULT` mark. */
   private readonly unnoticedAt: Float64Array;
   private readonly lostAt: Float64Array;
   private readonly declaredAt: Float64Array;
-  /** Of each service when it last violated the objective, then of each class when it last did because of that. */
+  /** When each service last violated the RTO, followed by the same for each disruption class. */
   private readonly violatedAt: Float64Array;
-  /** When planned work was last begun before a service was lost: at that very moment, its loss is no violation. */
+  /** When planned work last began before each service was lost. A loss at that same instant is not a violation. */
   private readonly plannedAt: Float64Array;
   /** When an incident was last marked, with its disruption class and its impact. */
   private markedAt: number = NEVER;
@@ -107,7 +111,7 @@ export class Paths<D extends Collector> {
   private lastDeclared: number = NEVER;
   private lastPlanned: number = NEVER;
 
-  /** All but the row are those of `Sight`. */
+  /** The parameters after `row` are those of `OutageTrackerArgs`. */
   constructor(
     private readonly row: Float64Array,
     services: int,
@@ -129,7 +133,7 @@ export class Paths<D extends Collector> {
     this.dearerOfYears = new Float64Array(years);
   }
 
-  /** A replication begins, whose long run begins at `from`. */
+  /** Starts a replication whose observation period begins at `from`. */
   begin(from: number): void {
     this.from = from;
     this.end = from + this.horizon;
@@ -147,7 +151,7 @@ export class Paths<D extends Collector> {
     }
   }
 
-  /** The replication is over; services that are down stay so. */
+  /** Ends the replication. Services that are still down count as down until its end. */
   finish(): void {
     for (let service = 0; service < this.lostAt.length; service++) {
       const from = this.lostAt[service];
@@ -157,9 +161,9 @@ export class Paths<D extends Collector> {
     }
   }
 
-  // The time is told beforehand rather than handed on: a number that passes through a call may be put on the heap.
+  // Handles a mark at time `now`. The time is a field because a float passed as an argument may be boxed.
   heard(mark: int, subject: int): void {
-    // No switch: a processor foresees its jump less well than a few questions.
+    // Not a switch: the CPU predicts a few branches better than an indirect jump.
     if (mark >= DISRUPTED) {
       if (mark < DATA_LOST) this.disrupted(mark - DISRUPTED);
       else this.dataLost(mark - DATA_LOST);
@@ -175,7 +179,7 @@ export class Paths<D extends Collector> {
   private heardSeldom(mark: int, subject: int): void {
     if (mark === PLANNED) this.lastPlanned = this.now;
     if (mark === SPLIT && this.counts(this.now)) this.row[SPLITS]++;
-    // From here, and not from the finding of single nodes, somebody knows that the service is to be recovered elsewhere.
+    // Recovery is timed from the decision to recover at another site, not from the detection of individual nodes.
     if (mark === SITE_DECLARED && this.lostAt[0] !== NEVER) this.declaredAt[0] = this.now;
     if (mark === SITE_TAKEN) this.siteTaken();
     if (mark === UNNOTICED) this.awaitNotice(subject);
@@ -212,7 +216,10 @@ export class Paths<D extends Collector> {
     this.row[MISSION_SITE_FAILED_OVER] = 1;
   }
 
-  /** The whole went down or came back: of a shared service that is all that counts, not the marks of its slots. */
+  /**
+   * Called when the whole system goes down or comes back. For a shared service only that counts, not the marks of its
+   * slots.
+   */
   wholeTurned(down: boolean): void {
     if (this.marked) return;
     if (!down) {
@@ -223,7 +230,10 @@ export class Paths<D extends Collector> {
     if (this.lastDeclared === this.now) this.declaredAt[0] = this.now;
   }
 
-  /** Where several nodes carry the service, what strikes some at one moment is one incident; what befalls it while it is down is none. */
+  /**
+   * If several nodes carry the service, a fault that hits several at one instant is one incident, and faults while it
+   * is down are not incidents.
+   */
   private disrupted(incidentKind: int): void {
     const impact = truncated(incidentKind / CLASSES);
     this.classify(impact === DEPENDENCY_LOST ? SERVICE_OUTAGE : impact, incidentKind - impact * CLASSES);
@@ -351,14 +361,14 @@ export class Paths<D extends Collector> {
     this.count(VIOLATION_AHEAD_OF + kind, this.sinceViolation((1 + kind) * this.lostAt.length + service, at, more));
   }
 
-  /** Years since there was the last one, at most one, and the further ones that this one goes on for. */
+  /** Returns the years since the last violation, at most one, plus the further years that this one lasts. */
   private sinceViolation(one: int, at: number, more: number): number {
     const before = this.violatedAt[one];
     this.violatedAt[one] = at + more * YEAR;
     return Math.min(1, (at - before) / YEAR) + more;
   }
 
-  /** A recovery counts in the year in which the service was lost, and in each further one that it takes. */
+  /** Attributes a recovery to the year in which the service was lost, and to each further year that it lasts. */
   private chargeYears(service: int, from: number, seconds: number): void {
     const kind = this.lostTo[service];
     const begun = Math.floor((from - this.from) / YEAR);
@@ -370,7 +380,7 @@ export class Paths<D extends Collector> {
     }
   }
 
-  /** Counts a year, whose classes stand in `worstOfYears` from `first` on, unless it has been counted. */
+  /** Counts a year as violated unless it already has been. Its classes are in `yearlyWorst` from index `first` on. */
   private yearViolated(first: int, kind: int): void {
     const { row, rto, worstOfYears } = this;
     if (worstOfYears[first + kind] > rto[kind]) return;

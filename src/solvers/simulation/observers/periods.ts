@@ -1,17 +1,17 @@
 import { YEAR } from "../../../input/units/time.js";
 import type { Charges } from "./observation.js";
 
-/** Downtime of each service in each whole period of the long run, a month or a year, for what is paid by the period. */
+/** Tracks each service's downtime in each whole billing period (a month or a year), to compute service credits. */
 export class Periods {
-  /** Whole periods of the long run. */
+  /** Number of whole periods in the observation period. */
   private readonly count: number;
   private readonly length: number;
-  /** Seconds, service by service. */
+  /** Downtime in seconds, by service and then by period. */
   private readonly down: Float64Array;
-  /** When the long run begins. */
+  /** The start of the observation period. */
   private from = 0;
 
-  /** @param horizon how long the long run lasts; seconds. */
+  /** @param horizon the length of the observation period, in seconds. */
   constructor(
     private readonly services: number,
     private readonly credits: NonNullable<Charges["credits"]>,
@@ -27,7 +27,7 @@ export class Periods {
     this.down.fill(0);
   }
 
-  /** A service was down from one time to another, perhaps outside the long run. */
+  /** Records that a service was down during an interval, possibly outside the observation period. */
   add(service: number, since: number, until: number): void {
     const first = Math.max(0, Math.floor((since - this.from) / this.length));
     for (let period = first; period < this.count; period++) {
@@ -37,7 +37,7 @@ export class Periods {
     }
   }
 
-  /** Money paid for them in all; for each service its share is added to the year in which a period lies. */
+  /** Returns the total credits paid, and adds each service's share to the year that contains the period. */
   charge(years: Float64Array): number {
     let total = 0;
     for (const [i, seconds] of this.down.entries()) {

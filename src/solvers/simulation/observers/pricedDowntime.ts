@@ -13,14 +13,15 @@ export interface HourlyPrice {
   readonly replacedAfter: number;
 }
 
-/** What outages cost, where that may depend on the hour. `perSecond` is then the average price. */
+/** Outage costs that may depend on the time of day. `perSecond` is then the average price. */
 export interface HourlyCharges extends Charges {
   readonly hourly?: HourlyPrice | undefined;
 }
 
 /**
- * Sums downtime weighted by its price, in seconds at the peak price, in total and for each whole year. Once another price has replaced
- * the hourly one, a second counts at the average price, because `Charges.dearerBy` adds the difference from that.
+ * Sums downtime weighted by its price, in seconds at the peak price, in total and for each whole year. Once another
+ * price has replaced the hourly one, a second counts at the average price, because `OutageCostModel.surcharge` adds the
+ * difference from that.
  */
 export class PricedDowntime implements Account {
   readonly width = 1;

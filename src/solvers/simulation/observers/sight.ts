@@ -1,17 +1,20 @@
 import type { Model } from "../../../kernel/model.js";
 import { CLASSES, type Observation } from "./observation.js";
 
-/** What paths are told of a model and an observation, in the bare numbers that WebAssembly takes. */
+/**
+ * The constructor arguments of `OutageTracker` that come from the model and the observation, as plain numbers that
+ * WebAssembly accepts.
+ */
 export type Sight = readonly [
   services: number,
-  /** Do handlers mark the loss and return of each service? */
+  /** Whether handlers mark the loss and restoration of each service. */
   marked: boolean,
-  /** Of the largest group. */
+  /** The size of the largest group. */
   members: number,
   horizon: number,
-  /** Whole ones, which are told apart. */
+  /** The number of whole years to track separately. */
   years: number,
-  /** Does a recovery count from the disruption, and not from its declaration? */
+  /** Whether recovery time is measured from the disruption rather than from its detection. */
   fromDisruption: boolean,
 ];
 
@@ -24,6 +27,6 @@ export const sightOf = ({ services, layout }: Model, { horizon, rtoFrom }: Obser
   rtoFrom === "disruption",
 ];
 
-/** The longest recovery time by class of disruption. */
+/** Returns the recovery time objective of each disruption class. */
 export const rtoOf = ({ rto }: Observation): readonly number[] =>
   typeof rto === "number" ? new Array(CLASSES).fill(rto) : rto;
