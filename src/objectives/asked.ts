@@ -12,7 +12,7 @@ const fields = Object.assign({}, ...Object.values(OBJECTIVES).map((one) => ("fie
   [F in keyof Fields]: Fields[F];
 };
 
-/** What the cluster is held to; the same in a scenario and in the needs of a plan. */
+/** The schema of the `objectives:` section, both in a scenario and in the needs of a plan. */
 export const objectives = block({
   ...fields,
   covers: z
@@ -32,5 +32,5 @@ export const objectives = block({
 type Written = z.output<typeof objectives>;
 type Filled = "rtoFrom" | "rtoAt" | "compliance";
 
-/** The same with every default. */
+/** The `objectives:` section with its defaults filled in. */
 export type Objectives = Omit<Written, Filled> & { readonly [F in Filled]: NonNullable<Written[F]> };

@@ -28,7 +28,7 @@ const BOUND = bound({
   eased: (up) => `an availability of ${share(exactly(up))}`,
 });
 
-/** Least share of time up, of all hours or of those in which people work. */
+/** The availability objective: the minimum fraction of time up, over all hours or within service hours. */
 export const availability = {
   label: "the availability",
   fields: {
@@ -92,7 +92,7 @@ type Hours = {
   readonly days?: number | undefined;
 };
 
-/** The hours in which a service has to be up: of so many days of a week, from Monday on. */
+/** The hours in which a service must be up, on the first `days` days of each week from Monday. */
 export interface ServiceHours {
   readonly hours: DayHours;
   readonly days: number;
@@ -100,7 +100,7 @@ export interface ServiceHours {
 
 const WHOLE_DAY: DayHours = { from: 0, to: DAY };
 
-/** Undefined where it has to be up at any time. */
+/** Returns the service hours that the objectives specify; undefined if the service must always be up. */
 export const serviceHoursOf = ({ hours, days }: Hours): ServiceHours | undefined =>
   hours || days ? { hours: hours ?? WHOLE_DAY, days: days ?? 7 } : undefined;
 

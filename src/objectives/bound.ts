@@ -3,7 +3,7 @@ import type { Answer, Figures, Judged, Known, Miss } from "./objective.js";
 import type { Held, Verdict } from "./results.js";
 import { atMost } from "./verdict.js";
 
-/** What an objective comes to, in words: as a row, and in a sentence on what misses it, or on what keeps it. */
+/** The texts for an objective's outcome: the cells of its row, and sentences for missing and for meeting it. */
 interface Told {
   readonly asked: string;
   readonly got: string;
@@ -11,19 +11,22 @@ interface Told {
   readonly reason?: string;
 }
 
-/** A limit on one figure. */
+/** An objective that is an upper limit on one metric. */
 interface Bound {
   readonly name: string;
-  /** The less, the better. */
+  /** Selects the metric; lower is better. */
   figure(figures: Figures): Interval;
-  /** Where more is asked by a larger value: from it to what is allowed of the figure, and back. */
+  /** If a larger target is stricter, converts between the target and the limit on the metric, in both directions. */
   turned?(value: number): number;
   told(value: number, figure: Interval): Told;
-  /** What would be asked if it gave: "an availability of 99.5 %". */
+  /** Describes a relaxed target: "an availability of 99.5 %". */
   eased(value: number): string;
 }
 
-/** An objective that limits one figure: answers and plans judge it alike, and it gives as far as the best there is. */
+/**
+ * Defines an objective that limits one metric. Results and plans judge it the same way, and it relaxes to the best
+ * attainable value.
+ */
 export function bound({ name, figure, turned = (value) => value, told, eased }: Bound) {
   const judged = (value: number, figures: Figures) => {
     const found = figure(figures);
@@ -37,7 +40,7 @@ export function bound({ name, figure, turned = (value) => value, told, eased }: 
   } as const;
 }
 
-/** One figure held against one value. */
+/** Builds the assessment of one metric against one target. Its texts are produced on demand. */
 export function oneFigure(name: string, verdict: Verdict, told: () => Told): Judged {
   return {
     verdict,
@@ -50,5 +53,6 @@ export function oneFigure(name: string, verdict: Verdict, told: () => Told): Jud
   };
 }
 
+/** Creates the shortfall for a verdict other than "met", marking an inconclusive one as such. */
 export const missOf = (text: string, verdict: Verdict): Miss =>
   verdict === "missed" ? { text } : { text: `${text}: too close to tell`, unclear: true };

@@ -5,15 +5,15 @@ import { oneFigure } from "./bound.js";
 import { moneyPer, type Period, YEARLY } from "./moneyPer.js";
 import type { Objective } from "./objective.js";
 
-/** What may ask for it. */
+/** The part of a scenario that may state a budget. */
 type Document = {
   readonly needs: { readonly budget?: { readonly perSecond: number } | undefined };
 };
 
-/** A budget is read as money a second, and comes back to a year with its last digits off. */
+/** Tolerance for rounding: a budget is parsed as money per second and converted back to a year. */
 const ROUNDING = 1e-6;
 
-/** Most the infrastructure may cost, in money a year. */
+/** The budget objective: the maximum annual infrastructure cost. */
 export const budget = {
   label: "the budget",
   field: moneyRate.optional().describe("Most the infrastructure may cost: $50k/y."),
@@ -42,5 +42,5 @@ export const budget = {
 
 const within = ({ seconds }: Period, perYear: number): number => perYear / (YEAR / seconds);
 
-/** Rounded up as far as a sum is printed. */
+/** Rounds an amount up to the precision at which it is printed. */
 const enoughFor = (amount: number): number => (amount < 10 ? Math.ceil(100 * amount) / 100 : Math.ceil(amount));

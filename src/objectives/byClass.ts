@@ -3,7 +3,9 @@ import { DISRUPTION_CLASSES, type DisruptionClass } from "../cluster/disruption/
 import type { Finding } from "../input/diagnostics/problem.js";
 import { block, duration } from "../input/document/fields.js";
 
-/** An objective for every disruption, or one for each class; a class that is not stated is out of scope. Seconds. */
+/**
+ * An RTO or RPO in seconds: one for all disruptions, or one per class. Classes that are not listed are out of scope.
+ */
 export type AskedTime = number | TimesByClass;
 export type TimesByClass = { readonly [C in DisruptionClass]?: number | undefined };
 
@@ -19,7 +21,7 @@ const each = block({
   corruption: duration.optional().describe("Data that is spoilt in every replica."),
 });
 
-/** A duration, or `{node: 30s, region: 2h}`. */
+/** The schema of an RTO or RPO: a duration, or `{node: 30s, region: 2h}`. */
 export const byClass = z.union([
   duration,
   each
@@ -29,15 +31,15 @@ export const byClass = z.union([
     .meta({ minProperties: 1 }),
 ]);
 
-/** What is asked where disruptions of a class are concerned; undefined = they are out of scope. Seconds. */
+/** Returns the RTO or RPO for a disruption class, in seconds; undefined if the class is out of scope. */
 export const askedOf = (asked: AskedTime | undefined, of: DisruptionClass): number | undefined =>
   typeof asked === "object" ? asked[of] : asked;
 
-/** Classes that an objective by class states, or leaves out. */
+/** Lists the classes that a per-class objective states or, if `stated` is false, those that it omits. */
 export const classesOf = (asked: TimesByClass, stated = true): DisruptionClass[] =>
   DISRUPTION_CLASSES.filter((of) => (asked[of] !== undefined) === stated);
 
-/** Where disruptions are not told apart, one time is asked; `why` says so. */
+/** Reports a per-class RTO where only a single one is supported; `why` gives the reason. */
 export const oneTimeFindings = (
   objectives: { readonly rto?: AskedTime | undefined } | undefined,
   why = "a drill plays one fault and holds it against one time",
@@ -52,18 +54,18 @@ export const oneTimeFindings = (
       ]
     : [];
 
-/** A time that is asked: after every disruption, or after those of a class. Seconds. */
+/** One RTO or RPO in seconds, for the disruption class `of` or for all disruptions. */
 export interface OneTime {
   readonly of?: DisruptionClass;
   readonly seconds: number;
 }
 
-/** An objective as the times that it asks. */
+/** Splits an RTO or RPO into its individual targets. */
 export function timesIn(asked: AskedTime | undefined): OneTime[] {
   if (asked === undefined) return [];
   return typeof asked === "number" ? [{ seconds: asked }] : classesOf(asked).map((of) => ({ of, seconds: asked[of]! }));
 }
 
-/** The objective with one of its times at another value. */
+/** Returns an RTO or RPO with one of its targets replaced. */
 export const withTime = (asked: AskedTime | undefined, { of, seconds }: OneTime): AskedTime =>
   of !== undefined && typeof asked === "object" ? { ...asked, [of]: seconds } : seconds;

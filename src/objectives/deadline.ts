@@ -7,7 +7,10 @@ import type { Held } from "./results.js";
 import { atLeast, ofAll, shareAsked } from "./verdict.js";
 import { mostly, span } from "./words.js";
 
-/** Work that has to be done, or caught up with, in time: what `batch:` and `stream:` say, in most years. */
+/**
+ * The deadline objective: `batch:` work must finish, and `stream:` work must catch up, on time in the required fraction
+ * of years.
+ */
 export const deadline = {
   label: "the deadline",
   elsewhere: ({ spec: { batch, stream } }) => (batch || stream?.caughtUp !== undefined ? true : undefined),
@@ -42,7 +45,7 @@ export const deadline = {
   ],
 } satisfies Objective<true>;
 
-/** Each thing that the work itself is held to; none where nobody keeps account of it. */
+/** Returns a row for each deadline of the workload; none if work is not tracked. */
 function workDone(
   { stream, batch }: Pick<ClusterSpec, "stream" | "batch">,
   { caughtUpYears, deadlineYears }: Readonly<Record<string, Interval>>,

@@ -7,7 +7,7 @@ import type { Interval } from "../kernel/statistics/interval.js";
 import { bound } from "./bound.js";
 import { NEAR, type Objective } from "./objective.js";
 
-/** Most time up with less than the demand served. */
+/** The degraded-time objective: the maximum time in which the service is up but serves less than the demand. */
 export const degraded = {
   label: "the time degraded",
   fields: {
@@ -35,10 +35,10 @@ export const degraded = {
   ],
 } satisfies Objective<number>;
 
-/** A share of time as people feel it: "1 h a month". */
+/** Formats a fraction of time as a monthly duration: "1 h a month". */
 const aMonth = (share: number): string => `${formatDuration((share * YEAR) / 12)} a month`;
 
-/** The same of a figure, with where it may lie. */
+/** Formats the confidence interval of a fraction of time as monthly durations. */
 function between({ mean, low, high }: Interval): string {
   if (mean !== null && low === high) return aMonth(mean);
   return low <= 0 ? `at most ${aMonth(high)}` : `${formatDuration((low * YEAR) / 12)} to ${aMonth(high)}`;

@@ -33,9 +33,9 @@ export interface Weighed {
 const MAX_OBSERVATIONS = 10_000;
 
 /**
- * Judges a share against the minimum required, allowing for the few measurements that it may rest on. A simulation resamples
- * those measurements as often as it likes, so its own interval says nothing about how well they represent reality.
- * Inputs are assumed to be measured in the same drills, so the least certain one decides.
+ * Judges a share against the required minimum, allowing for the small number of measurements that it may rest on. A
+ * simulation can resample those measurements any number of times, so its own interval says nothing about how well they
+ * represent reality. All inputs are assumed to come from the same drills, so the least certain one decides.
  * @param incidentsPerYear given if `share` is the share of years without a violation, not a share of incidents.
  */
 export function weighShare(share: Interval, required: number, evidence: Evidence, incidentsPerYear?: number): Weighed {
@@ -80,7 +80,10 @@ export function weighUnavailability(unavailability: Interval, allowed: number, i
   return weigh(unavailability, observations, widen, (estimate) => atMost(estimate, allowed));
 }
 
-/** @param widen returns the interval due to the measurements alone, if each sample had at least so many values. */
+/**
+ * Widens an estimate by the uncertainty of its measurements and judges it.
+ * @param widen returns the interval due to the measurements alone, if each sample had at least `minCount` values.
+ */
 function weigh(
   computed: Interval,
   observations: readonly Observations[],
@@ -112,7 +115,7 @@ function searchForObservations(value: unknown, key: string): Measured[] {
   if (!("cumulativeHazard" in value)) {
     return Object.entries(value).flatMap(([name, inner]) => searchForObservations(inner, name));
   }
-  // The age of a replica decides how much data is lost, not how long the service is down.
+  // Replication lag determines how much data is lost, not how long the service is down.
   if (key === "lag") return [];
   return findObservations(value as Law).map((one) => ({ ...one, isTimeToFailure: key === "life" || key === "every" }));
 }
@@ -127,7 +130,7 @@ export function formatFewObservations(few: FewObservations | undefined, noun: st
 const SETTLED = "would settle it";
 const UNSETTLED = "too close to the target to settle";
 
-/** Whether a reason ends with a clause from `formatFewObservations`. */
+/** Whether a reason ends with a clause from `formatSmallSampleCaveat`. */
 export const asksForObservations = (reason: string): boolean => reason.endsWith(SETTLED) || reason.endsWith(UNSETTLED);
 
 /** Warns of each recovery objective whose verdict is inconclusive for lack of measurements. */

@@ -4,13 +4,13 @@ import { formatDuration } from "../input/units/duration.js";
 import { oneFigure } from "./bound.js";
 import type { Objective } from "./objective.js";
 
-/** What may ask for it. */
+/** The parts of a scenario that may limit write latency. */
 type Document = {
   readonly needs: { readonly sites?: { readonly writeWithin?: number | undefined } | undefined };
   readonly spec: { readonly replication?: { readonly writeWithin?: number | undefined } | undefined };
 };
 
-/** How long a write may wait for its copy. */
+/** The write latency objective: how long a write may wait for its replica. */
 export const latency = {
   label: "the latency",
   field: duration.optional().describe("How long a write may wait for a copy at another site: 10ms."),

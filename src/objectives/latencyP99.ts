@@ -4,20 +4,20 @@ import { roundedUp } from "../input/units/rounded.js";
 import { oneFigure } from "./bound.js";
 import type { Objective, Purchase } from "./objective.js";
 
-/** What may ask for it. */
+/** The parts of a scenario that may state a p99 latency target. */
 type Document = {
   readonly needs: { readonly services?: readonly { readonly latencyP99?: number | undefined }[] | undefined };
   readonly spec: { readonly requests?: { readonly p99?: number | undefined } | undefined };
 };
 
-/** Seconds within which 99 of 100 requests are to be answered, at the most demand and while all nodes work. */
+/** The p99 latency objective: the 99th-percentile response time in seconds, at peak demand with all nodes up. */
 export const latencyP99 = {
   label: "the p99 latency",
   field: duration
     .optional()
     .describe("99 of 100 requests are to be answered within, at the most demand and while all nodes work: 200ms."),
   flag: "99 of 100 requests are answered within: 200ms",
-  /** What the most demanding service asks, else the scenario. */
+  /** The strictest target among the services, or else the scenario's. */
   elsewhere({ needs: { services = [] }, spec }: Document) {
     const asked = services.flatMap((service) => service.latencyP99 ?? []);
     return asked.length > 0 ? Math.min(...asked) : spec.requests?.p99;
@@ -46,7 +46,7 @@ export const latencyP99 = {
   },
 } satisfies Objective<number>;
 
-/** The p99 latency, in words. */
+/** Formats the p99 latency, including the cases of an unknown demand and an unstable queue. */
 export function latencyText(underLoad: Pick<NonNullable<Purchase["underLoad"]>, "latencyP99"> | null): string {
   if (!underLoad) return "not known";
   return underLoad.latencyP99 === null ? "queue grows" : formatDuration(underLoad.latencyP99);

@@ -2,7 +2,7 @@ import { sum } from "../input/format/numbers.js";
 import { flowIn, periods } from "../input/units/period.js";
 import { DAY, HOUR, YEAR } from "../input/units/time.js";
 
-/** A time by which money is counted. */
+/** The period in which an amount of money is quoted. */
 export interface Period {
   readonly seconds: number;
   readonly words: string;
@@ -22,13 +22,15 @@ const PERIODS: readonly Period[] = [
   YEARLY,
 ];
 
-/** The month of `$900/month`; undefined where what is written is not one sum per time. */
+/**
+ * Returns the period of a rate, such as the month of `$900/month`; undefined if the value is not an amount per time.
+ */
 export function periodOf(written: unknown): Period | undefined {
   const flow = typeof written === "string" ? flowIn(written.trim()) : undefined;
   const seconds = flow && periods(flow.per)[0]?.value;
   return PERIODS.find((period) => period.seconds === seconds);
 }
 
-/** "$900 a month". */
+/** Formats an amount per period: "$900 a month". */
 export const moneyPer = (amount: number, currency: string, { words }: Period): string =>
   `${sum(amount, currency)} ${words}`;

@@ -12,44 +12,48 @@ import type { FewObservations, Held, RpoResult, RtoResult, Verdict } from "./res
 import type { Compliance } from "./verdict.js";
 
 /**
- * One thing that a design can be held to: how it is asked, judged, relaxed and told. `registry.ts` lists them all, and nothing outside this
- * folder goes by the name of one: schema, flags, verdicts, reasons and ways out follow from what stands here.
+ * The definition of one objective: how it is specified, judged, relaxed and reported. `registry.ts` lists all of them,
+ * and nothing outside this folder refers to one by name. Schema, flags, verdicts, reasons and relaxations all derive
+ * from it.
  */
 interface Whole<Value> {
-  /** In a sentence: "the RTO". */
+  /** Its name in a sentence: "the RTO". */
   readonly label: string;
-  /** A value that nothing could ever keep, whatever is bought: why, and one that something might. */
+  /** Detects a target that no design could meet, and returns the reason and an attainable example. */
   impossible?(value: Value, isAlone: boolean): { readonly message: string; readonly example: string } | undefined;
-  /** Fields that are asked of one cluster, and mean nothing to a stack. */
+  /** Fields that apply to a single cluster and not to a stack. */
   readonly ofOneCluster?: readonly string[];
 
-  /** What of it a purchase misses whatever happens, though it is judged by more. */
+  /** Explains why a candidate misses it by construction, before anything is solved or simulated. */
   unfit?(value: Value, purchase: Purchase, asked: object): string | undefined;
-  /** How it gives where nothing does all that is asked. */
+  /** How it is relaxed if no candidate is feasible. */
   readonly gives:
     | Reach<Value>
-    /** It asks times, which get longer until something keeps them: "an RTO", of which the time is told. */
+    /** Its times are lengthened until a candidate meets them. `text` names it: "an RTO". */
     | { readonly to: "search"; readonly text: string }
-    /** By how much is not told. */
+    /** It is dropped entirely, without saying by how much it is missed. */
     | { readonly to: "drop"; readonly text: string };
-  /** In a race of many purchases, of which ten years are seen at a time: how far beyond it one is. */
+  /** The constraints that represent it in a race, which samples ten years at a time. */
   limits?(value: Value, asked: Common): Limit[];
-  /** Where no race tells: purchases that differ in this run apart. */
+  /** If a race cannot check it, candidates with different keys race separately. */
   apart?(purchase: Purchase): string;
 }
 
-/** Asked under `objectives:`, of answers and of plans. */
+/** An objective that is stated under `objectives:`, for both results and plans. */
 interface AskedOfAll<Value> {
-  /** What may stand there, each field with its help; under its own name stands the value. */
+  /** Its fields, each with its help text. The field with the objective's own name holds the target. */
   readonly fields: Readonly<Record<string, z.ZodType>>;
-  /** Of each field the flag's help. */
+  /** The help text of each field's flag. */
   readonly flags: Readonly<Record<string, string>>;
-  /** How an answer keeps it; nothing where nobody keeps account of it. */
+  /** Returns the rows that report it in a result; none if the model does not track it. */
   held(value: Value, answer: Answer, asked: Common & object, spec: ClusterSpec): Held[];
   readonly elsewhere?: never;
 }
 
-/** Asked elsewhere in a scenario, or only among the needs of a plan: there stand its field, and its flag with this help. */
+/**
+ * An objective that is stated elsewhere in a scenario, or only in the needs of a plan. `field` is its schema there, and
+ * `flag` the help text of its flag.
+ */
 interface AskedElsewhere<Value> extends Partial<Pick<AskedOfAll<Value>, "held">> {
   elsewhere(question: Question): Value | undefined;
   readonly flags?: never;
@@ -57,7 +61,10 @@ interface AskedElsewhere<Value> extends Partial<Pick<AskedOfAll<Value>, "held">>
   readonly flag?: string;
 }
 
-/** What a plan has to know to judge it: the purchase alone, its figures, or single years of it, which take the longest. */
+/**
+ * What a plan needs to judge it: only the priced design (`candidate`), its metrics (`figures`), or simulated years
+ * (`years`), which take the longest.
+ */
 interface ByPurchase<Value> {
   readonly by: "purchase";
   judge(value: Value, purchase: Purchase, asked: Common): Judged;
@@ -72,62 +79,67 @@ export type Objective<Value> = Whole<Value> &
   (AskedOfAll<Value> | AskedElsewhere<Value>) &
   (ByPurchase<Value> | ByWhatItDoes<Value>);
 
-/** What all are judged by. */
+/** The options that apply to all objectives. */
 export interface Common {
   readonly compliance: Compliance;
 }
 
-/** What is not kept, in a sentence; unclear: it is too close to tell. */
+/** A sentence on how an objective is missed; `unclear` if the verdict is inconclusive. */
 export interface Miss {
   readonly text: string;
   readonly unclear?: boolean;
 }
 
-/** What a plan finds of one objective; told only when somebody asks. */
+/** A plan's assessment of one objective for one candidate. Its texts are produced on demand. */
 export interface Judged {
-  /** Null where there is nothing to judge. */
+  /** Null if there is nothing to judge. */
   readonly verdict: Verdict | null;
   readonly misses: readonly Miss[];
   held(): Held[];
-  /** Why it speaks for the advice, in sentences. */
+  /** Returns sentences on how it supports the recommendation. */
   reasons(): string[];
-  /** Share of disruptions, or of years, after which it is kept, where that is what counts. */
+  /** The fraction of disruptions or years in which it is met, if it is judged that way. */
   readonly kept?: Interval | null;
-  /** Whether single years had to be simulated for it. */
+  /** Whether judging it required simulated years. */
   readonly isSimulated?: boolean;
 }
 
-/** What was found of a design, in an answer or for a plan. Rates are a year; null where nobody followed single outages. */
+/**
+ * The metrics of a design that objectives can refer to. Rates are per year. A metric is null if individual outages were
+ * not tracked.
+ */
 export interface Figures {
-  /** Of one service. */
+  /** Metrics of one service. */
   readonly perService: { readonly unavailability: Interval; readonly outagesPerYear: Interval };
-  /** Shares of time up with less than the demand, and of the demand that is served. */
+  /** The fraction of time up with less than the demand served; `served` is the fraction of the demand served. */
   readonly degraded: Interval;
   readonly served: Interval;
   readonly mttf: Interval | null;
   readonly outageDuration: Quantiles | null;
-  /** Seconds. */
+  /** The longest outage in ten years, in seconds. */
   readonly longestInTenYears: Interval | null;
-  /** Whatever else there is, by name. */
+  /** All other metrics, by name. */
   readonly figures: Readonly<Record<string, Interval>>;
 }
 
-/** The same with what follows for recoveries and lost data. */
+/** The metrics of a result together with its RTO and RPO outcomes. */
 export interface Answer extends Figures {
   readonly rto: RtoResult | null;
   readonly rpo: RpoResult | null;
-  /** The specifications that the figures were computed from, if not just that of one cluster: the members of a stack. */
+  /**
+   * The specifications that the metrics were computed from, if not just that of one cluster: the members of a stack.
+   */
   readonly inputs?: object;
 }
 
-/** What else is asked, beside `objectives:`. */
+/** The places other than `objectives:` where a target may be stated. */
 export interface Question {
-  /** `needs:` of a scenario. */
+  /** The `needs:` section of a scenario. */
   readonly needs: object;
   readonly spec: ClusterSpec;
 }
 
-/** Something to buy, before anything has happened to it. */
+/** A candidate's design and price: what is known without solving or simulating it. */
 export interface Purchase {
   readonly design: Design;
   readonly scenario: {
@@ -136,40 +148,45 @@ export interface Purchase {
     readonly prices: { readonly currency: string };
     readonly needs?: { readonly safeguards?: { readonly required?: boolean | undefined } | undefined } | undefined;
   };
-  /** Money a year. */
+  /** Annual infrastructure cost. */
   readonly infrastructure: number;
-  /** The times by which the question counts money, and so its answer; undefined where it names none. */
+  /** The periods in which the request quotes money, which the result uses too; undefined if it names none. */
   readonly askedBy: Readonly<Record<"budget" | "downtimeCost", Period | undefined>>;
-  /** Seconds that a write waits for its copy. */
+  /** Seconds that a write waits for its replica. */
   readonly roundTrip: number;
-  /** Null where nothing is said of the demand. */
+  /** Null if no demand is specified. */
   readonly underLoad: { readonly utilisation: number; readonly latencyP99: number | null } | null;
 }
 
-/** The same with all that was found out of it. */
+/** A candidate with its metrics, and access to its simulated years. */
 export interface Known extends Purchase {
   readonly figures: Figures;
-  /** How often it loses data, a year: in single incidents, and because two wrote; of a job, how much of it an interruption undoes. */
+  /**
+   * How often per year it loses data, in incidents and by split brain; for a job, how much work an interruption undoes.
+   */
   readonly losing: Losing;
-  /** How often a recovery is as quick as asked, looked at until that tells. */
+  /** Estimates compliance with a recovery time, simulating more years until the verdict is conclusive. */
   recovery(time: OneTime, compliance: Compliance): Recovery;
-  /** The same for people: a bound may be enough for a verdict where some years say more. */
+  /**
+   * Returns the compliance to report. A bound may be enough for a verdict, but a few simulated years are more
+   * informative.
+   */
   keptAsTold(recovery: Recovery, compliance: Compliance): Interval;
-  /** Figures of the work that is done, by more years each time; `looks` times at the most. */
+  /** Returns the workload metrics of a stage. Each of the `stages` has more years than the one before. */
   work(look: number): Readonly<Record<string, Interval>>;
   readonly looks: number;
 }
 
 export interface Losing {
-  /** How often a disruption of a class strikes what a service runs on, a year. */
+  /** Returns the annual rate of disruptions of a class that affect a service's infrastructure. */
   incidents(of: DisruptionClass): Interval;
   dataLosses(cause?: CountedLoss, of?: DisruptionClass): Interval;
-  /** Unknown where the model cannot say. */
+  /** Split-brain incidents per year; unknown if the model cannot tell. */
   readonly splits: Interval;
   readonly interrupted?: Age | undefined;
 }
 
-/** One recovery time, and the share of disruptions after which a service keeps it, or of years, as it is asked. */
+/** Compliance with one RTO target: the fraction of disruptions, or of years, in which a service meets it. */
 export interface Recovery {
   readonly time: OneTime;
   readonly kept: Interval;
@@ -177,42 +194,45 @@ export interface Recovery {
   readonly fewObservations?: FewObservations;
 }
 
-/** It gives as far as the best of all purchases surely reaches. */
+/** Relaxes an objective to the best value that any candidate is known to attain. */
 export interface Reach<Value> {
   readonly to: "reach";
-  /** What a purchase surely keeps; the less, the better. Infinite: nothing. */
+  /** Returns the value that a candidate is known to attain; lower is better. Infinite if there is none. */
   reach(known: Known): number;
-  /** Where more is asked by a larger value: from one to the other, both ways. */
+  /** If a larger target is stricter, converts between the target and the attained value, in both directions. */
   turned?(value: number): number;
-  /** What would be asked then, in words. */
+  /** Describes the relaxed target. */
   text(value: number, known: Known, asked: Value): string;
-  /** Beside the value, in the answer. */
+  /** Returns additional fields for the relaxation in the result. */
   more?(asked: Value): { readonly distance: number };
 }
 
-/** A limit in a race: a share of the time, or of the years. */
+/** A stochastic constraint in a race, on a fraction of time or of years. */
 export interface Limit {
-  /** A distance to it that does not matter. */
+  /** The distance from the limit that is too small to matter. */
   readonly zone: number;
-  /** What one incident that has not been seen yet may come to: shares of ten years, and one year of them. */
+  /**
+   * Returns the effect of one incident that has not been observed yet, given its fractions of ten years: time down,
+   * time degraded, and one year.
+   */
   unseen(incident: { readonly down: number; readonly degraded: number; readonly year: number }): number;
-  /** Whether it takes an account of the work. */
+  /** Whether it requires workload accounting. */
   readonly ofWork?: boolean;
-  /** How far beyond it ten years are; kept where the mean is not above 0. */
+  /** Returns by how much a ten-year sample exceeds the limit. The limit is met if the mean is at most 0. */
   beyond(seen: Decade): number;
 }
 
-/** Of a limit so much does not matter: of the time allowed a twentieth, and one year in fifty. */
+/** The indifference zones of race constraints: 5% of the allowed time, and one year in fifty. */
 export const NEAR = { time: 0.05, years: 0.02 } as const;
 
-/** Ten years of a purchase: shares of the time, and of the years. */
+/** Ten simulated years of a candidate, as fractions of time and of years. */
 export interface Decade {
   readonly down: number;
   readonly degraded: number;
-  /** With a recovery that took longer. */
+  /** Returns the fraction of years with a recovery longer than the target. */
   late(time: OneTime): number;
-  /** By how much more of the disruptions than this share a recovery took longer. */
+  /** Returns by how much the fraction of late recoveries exceeds `share`. */
   lateBeyond(time: OneTime, share: number): number;
-  /** In which work was done, or caught up with, in time. */
+  /** Returns the fraction of years in which work finished, or caught up, on time. */
   inTime(): number;
 }

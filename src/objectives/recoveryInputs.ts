@@ -29,7 +29,7 @@ const observeAll = (distributions: readonly (Law | undefined)[]): Observations[]
 const listFaults = ({ faults, classOf, originOf }: Cluster, of: DisruptionClass): Cluster["faults"] =>
   faults.filter((_, fault) => classOf[originOf[fault]!] === classNumber(of));
 
-/** A repair counts only where the service has to wait for it. */
+/** Repair time counts only if the service has to wait for the repair. */
 function observeNodeRecovery(cluster: Cluster, of: DisruptionClass): Observations[] {
   const { plant, hasSpares } = cluster;
   if (hasRedundantMembers(cluster)) return [];
@@ -75,7 +75,10 @@ function observeServiceRecovery({ plant, nodes }: Cluster, of: DisruptionClass):
   ]);
 }
 
-/** The most recoveries that could be on time whatever the measured durations are: some fail, and wait too long for an operator. */
+/**
+ * Returns the largest share of recoveries that could be on time whatever the measured durations are, since some fail
+ * and wait too long for an operator.
+ */
 function computeCeiling(cluster: Cluster, of: DisruptionClass, seconds: number): number {
   const { recovery, takeover } = cluster.plant;
   const [success, manual] = losesSite(cluster, of)

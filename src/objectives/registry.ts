@@ -10,12 +10,12 @@ import type { Held } from "./results.js";
 import { rpo } from "./rpo.js";
 import { rto } from "./rto.js";
 
-/** What a design can be held to, by the name under which it stands in questions and answers, in the order in which it is told. */
+/** All objectives, in the order in which they are reported, keyed by their names in scenarios and results. */
 export const OBJECTIVES = { availability, degraded, rto, rpo, latency, latencyP99, deadline, budget } as const;
 
 export type ObjectiveName = keyof typeof OBJECTIVES;
 
-/** The same without what each asks. */
+/** The registry without the type of each target. */
 const ALL: Readonly<Record<ObjectiveName, Objective<unknown>>> = OBJECTIVES;
 export const OBJECTIVE_NAMES = Object.keys(OBJECTIVES) as ObjectiveName[];
 
@@ -24,16 +24,16 @@ export const objectiveNamed = (name: ObjectiveName): Objective<unknown> => ALL[n
 type Elsewhere = {
   [N in ObjectiveName]: (typeof OBJECTIVES)[N] extends { elsewhere: unknown } ? N : never;
 }[ObjectiveName];
-/** What is asked of a design beside `objectives:`. */
+/** The targets that are stated outside `objectives:`, such as the budget. */
 export type AskedElsewhere = {
   readonly [N in Elsewhere]?: ReturnType<(typeof OBJECTIVES)[N]["elsewhere"]>;
 };
 
-/** What is asked elsewhere than under `objectives:`. */
+/** Reads the targets that are stated outside `objectives:`. */
 export const askedElsewhere = (question: Question): AskedElsewhere =>
   omitUndefined(Object.fromEntries(OBJECTIVE_NAMES.map((name) => [name, ALL[name].elsewhere?.(question)])));
 
-/** Each objective that an answer can be held to: what was asked, what came out, and whether that is enough. */
+/** Returns the target, result and verdict of each objective that applies to a result. */
 export function heldIn(
   answer: Answer,
   { objectives, spec }: { readonly objectives: Common & object; readonly spec: Question["spec"] },
@@ -44,7 +44,7 @@ export function heldIn(
   );
 }
 
-/** What is asked under `objectives:` that nothing could ever keep. */
+/** Finds the targets under `objectives:` that no design could meet. */
 export const impossibleOf = (objectives: object, isAlone: boolean) =>
   Object.entries(objectives).flatMap(([name, value]) => {
     const wrong =
@@ -54,10 +54,10 @@ export const impossibleOf = (objectives: object, isAlone: boolean) =>
     return wrong ? [[name, wrong] as const] : [];
   });
 
-/** Fields under `objectives:` that a stack as a whole is not asked. */
+/** The fields under `objectives:` that do not apply to a stack as a whole. */
 export const FIELDS_OF_ONE_CLUSTER = Object.values(ALL).flatMap(({ ofOneCluster = [] }) => ofOneCluster);
 
-/** Flags of the fields under `objectives:`, each with its help. */
+/** The flags for the fields under `objectives:`, with their help texts. */
 export const OBJECTIVE_FLAGS: Readonly<Record<string, string>> = Object.assign(
   {},
   ...Object.values(ALL).map(({ flags }) => flags),

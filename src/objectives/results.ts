@@ -101,15 +101,15 @@ export const rpo = z.object({
 export type Verdict = z.output<typeof verdict>;
 export interface RtoResult extends Filled<typeof rto> {}
 export interface RpoResult extends Filled<typeof rpo> {}
-/** What disruptions of one class are held to, and how it comes out. */
+/** The target and outcome of an RTO or RPO for one disruption class. */
 export interface OfClass extends Filled<z.ZodObject<typeof ofClass>> {}
 export interface RtoOfClass extends Filled<typeof rtoOfClass> {}
 export interface RpoOfClass extends Filled<typeof rpoOfClass> {}
 /** Explains a verdict that is inconclusive because an input rests on few measurements. */
 export type FewObservations = NonNullable<OfClass["fewObservations"]>;
-/** A distribution of what is lost, in seconds. */
+/** The distribution of data loss, in seconds. */
 export type LossQuantiles = NonNullable<RpoResult["lossPerIncident"]>;
 export type LossByCause = NonNullable<RpoResult["causes"][LossCause]>;
 
-/** An objective as it comes out: what is asked, what was found, and whether that is enough. */
+/** One row of an objectives table: the target (`asked`), the result (`got`) and the verdict. */
 export interface Held extends Filled<typeof objectiveRow> {}

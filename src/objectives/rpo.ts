@@ -11,7 +11,10 @@ import { rowsOfTimes } from "./times.js";
 import { type Compliance, classesIn, isAbsent } from "./verdict.js";
 import { absentText, allMostly, often, timeText } from "./words.js";
 
-/** Most work that a disruption may undo, judged by the share of disruptions that undo no more; for scheduled copies a limit. */
+/**
+ * The recovery point objective: the most work that a disruption may undo. It is judged by the fraction of disruptions
+ * that lose no more, and is a hard limit for scheduled copies.
+ */
 export const rpo = {
   label: "the RPO",
   fields: {
@@ -82,7 +85,7 @@ function missesOf(asked: AskedTime, result: RpoResult, known: Known, compliance:
     if (isAbsent(known.design.model, time))
       return [{ text: `nothing tells the RPO of ${time.of}: ${absentText(time.of!)}`, unclear: true }];
     const lost = lostAfter([time], known);
-    // Nothing is no loss that may come seldom: what loses something by its nature is out.
+    // An RPO of zero excludes any design that loses data by construction, however rarely.
     if (time.seconds === 0 && lost !== null) return [{ text: `${lost}, and nothing may be lost` }];
     const own = resultFor(time, result);
     if (own.verdict === "met") return [];
@@ -97,7 +100,7 @@ function missesOf(asked: AskedTime, result: RpoResult, known: Known, compliance:
   });
 }
 
-/** The share that is asked. */
+/** Selects the fraction that compliance refers to: of disruptions or of years. */
 const shareOf = ({ kept, yearWithout }: Pick<RpoResult, "kept" | "yearWithout">, compliance: Compliance) =>
   typeof compliance === "number" ? kept : yearWithout;
 
@@ -106,7 +109,7 @@ const resultFor = ({ of }: OneTime, result: RpoResult): RpoResult => (of === und
 const findAnyStaleCopy = (asked: AskedTime, result: RpoResult): StaleCopy | undefined =>
   timesIn(asked).flatMap((time) => findStaleCopy(resultFor(time, result)) ?? [])[0];
 
-/** What the disruptions lose that times are asked for; null: nothing. */
+/** Describes what the targeted disruptions lose; null if nothing. */
 const lostAfter = (times: readonly OneTime[], known: Known): string | null =>
   [...new Set(times.flatMap(({ of }) => lostBy(known, of)))].join(" and ") || null;
 
@@ -119,7 +122,10 @@ function reason(time: OneTime, result: RpoResult, known: Known, compliance: Comp
     : `${kept}: ${why}`;
 }
 
-/** Where the place that is asked about has all the data, and no backup is gone back to: it is only kept as the place returns. */
+/**
+ * Explains an RPO that is met only because the targeted failure domain, which holds all the data, is assumed to come
+ * back.
+ */
 function comesBack({ of }: OneTime, known: Known): string | undefined {
   const { spec } = known.scenario;
   const place = spec.sites?.find(
@@ -140,7 +146,7 @@ function writesKept(
   if (isMet && lost === null) return "each write is safe";
   const stale = findAnyStaleCopy(asked, result);
   if (stale && typeof compliance === "number") return formatStaleCopy(stale);
-  // However seldom: where nothing may be lost, a share of years says nothing.
+  // For an RPO of zero, describe the loss itself; how rare it is does not matter.
   return lost !== null && timesIn(asked).some(({ seconds }) => seconds === 0)
     ? lost
     : often(shareOf(result, compliance), compliance);

@@ -14,8 +14,8 @@ import { type Compliance, isAbsent, ofAll, shareAsked } from "./verdict.js";
 import { absentText, allMostly, mostly, NOT_FOLLOWED, often, timeText } from "./words.js";
 
 /**
- * The recovery time objective: the longest acceptable time to recover. It is judged for each disruption class by the share
- * of the incidents that test it in which it is met (`estimateCompliance`).
+ * The recovery time objective: the longest acceptable time to recover. It is judged for each disruption class by the
+ * fraction of relevant incidents in which it is met.
  */
 export const rto = {
   label: "the RTO",
@@ -109,7 +109,7 @@ function missed({ time, kept, verdict, fewObservations }: Recovery, { design }: 
 
 const needed = (compliance: Compliance): string => `${share(exactly(shareAsked(compliance)))} is asked`;
 
-/** When an outage is over, where there are two answers. */
+/** Returns the phrase that says where the RTO clock stops on a platform; empty without one. */
 export function untilText({ at }: RtoResult): string {
   if (at === null) return "";
   return at === "clients" ? " until clients are back" : " until it serves again";

@@ -10,7 +10,7 @@ import { limitByRerouting, type Rerouting } from "./rerouting.js";
 import type { OfClass, RtoOfClass, RtoResult } from "./results.js";
 import { ofAll, shareAsked, UNKNOWN_SHARE } from "./verdict.js";
 
-/** What is asked, and of what. */
+/** The objectives and the design that an RTO result is computed for. */
 interface Question {
   readonly objectives: Common & {
     readonly rto?: AskedTime | undefined;
@@ -21,23 +21,23 @@ interface Question {
   readonly spec: { readonly nodes: number };
 }
 
-/** Outages of a service that are longer than they may be. */
+/** Statistics on the outages of a service that exceed the RTO. */
 export interface Violations {
   readonly perYear: Interval;
   readonly yearWithout: Interval;
-  /** Share of the outages that are not. */
+  /** The fraction of outages within the RTO. */
   readonly withinShare: Interval | null;
-  /** Share of the incidents that test the RTO in which it is met (`estimateCompliance`); null if there was none. */
+  /** The fraction of the relevant incidents in which the RTO is met; null if there was none. */
   readonly kept: Interval | null;
 }
 
-/** What tells of recoveries. */
+/** The metrics that recoveries are judged by. */
 interface Recoveries extends Pick<Answer, "perService"> {
-  /** How often a disruption of a class strikes what a service runs on, a year. */
+  /** Returns the annual rate of disruptions of a class that affect a service's infrastructure. */
   incidents(of: DisruptionClass): Interval;
-  /** Null where no single outages were followed. */
+  /** Null if individual outages were not tracked. */
   readonly violations: (Violations & { readonly byClass?: readonly Violations[] }) | null;
-  /** Laws were replaced by others of the same mean. */
+  /** True if distributions were replaced by others with the same mean. */
   readonly isApproximate: boolean;
   /** The measured durations that recoveries depend on. Default: none. */
   collectEvidence?(time: OneTime): Evidence;
@@ -46,9 +46,9 @@ interface Recoveries extends Pick<Answer, "perService"> {
 }
 
 /**
- * The recovery time objective, judged for each class of disruption by itself: by the share of
- * disruptions after which it is kept, or by that of years. One time for all is one for each class
- * that struck, so that many harmless restarts hide no lost region. Null without an objective.
+ * Evaluates the recovery time objective for each disruption class separately, by the fraction of disruptions or of
+ * years in which it is met. A single RTO applies to every class that occurred, so that many harmless restarts cannot
+ * hide a lost region. Returns null without an RTO.
  */
 export function rtoResult(
   { objectives, platform, spec }: Question,
@@ -84,7 +84,10 @@ export function rtoResult(
 
 type ClassVerdict = Pick<OfClass, "kept" | "verdict" | "fewObservations">;
 
-/** Replaces the verdict of a result by that over all classes, with the share of the class that decides it. */
+/**
+ * Replaces the verdict of a result with the combined verdict of all classes, and its compliance with that of the
+ * deciding class.
+ */
 export function withWorstClass<Whole extends ClassVerdict>(
   { fewObservations: _, ...whole }: Whole,
   classes: readonly (ClassVerdict & { readonly of: DisruptionClass })[],
@@ -101,7 +104,7 @@ export function withWorstClass<Whole extends ClassVerdict>(
   };
 }
 
-/** What is said of each class that is stated. */
+/** Maps each class that a per-class objective states to a value. */
 export function each<T>(
   asked: TimesByClass,
   of: (one: DisruptionClass, objective: number) => T,
@@ -126,15 +129,16 @@ function judgeClass(seen: Violations, time: OneTime, figures: Recoveries, { comp
   return { violationsPerYear: perYear, ...shares, ...verdict };
 }
 
-/** The yearly number of incidents that test an objective, in one disruption class or in all. */
+/** Returns the number of incidents per year that test an objective, in one disruption class or in all. */
 export function countIncidents({ incidents }: Pick<Recoveries, "incidents">, of?: DisruptionClass): number {
   const classes: readonly DisruptionClass[] = of === undefined ? DISRUPTION_CLASSES : [of];
   return classes.reduce((sum, one) => sum + (incidents(one).mean ?? 0), 0);
 }
 
 /**
- * Where no single outages were followed all of them may be too long, or none. At most so many years have one as there are outages, which
- * begin in a year or, for the time that they are down, last into it; and as the downtime of a year would fill (Markov's inequality).
+ * Bounds the violations if individual outages were not tracked, so that all or none of them may be too long. The
+ * fraction of years with one is at most the rate of outages that begin in a year or last into it, and at most what the
+ * annual downtime could fill (Markov's inequality).
  */
 function unfollowed(
   { perService, isApproximate, incidents }: Recoveries,
@@ -152,7 +156,9 @@ function unfollowed(
   return { perYear, yearWithout, withinShare: null, kept: struck && keptOf(perYear, struck) };
 }
 
-/** After which share of the disruptions nothing goes wrong, by how often both happen; null where there are none. */
+/**
+ * Computes the fraction of disruptions without a violation from the rates of both; null if there are no disruptions.
+ */
 export function keptOf(wrong: Interval, disruptions: Interval): Interval | null {
   if (disruptions.high === 0) return null;
   const left = (often: number, of: number) => (often === 0 ? 1 : Math.max(0, 1 - often / of));
@@ -161,19 +167,19 @@ export function keptOf(wrong: Interval, disruptions: Interval): Interval | null 
   return { mean, low: left(wrong.high, disruptions.low), high: left(wrong.low, disruptions.high), level };
 }
 
-/** What is said of a class of disruption that is not in the model. */
+/** The violations of a disruption class that is not in the model. */
 const NOT_KNOWN: Violations = { perYear: UNKNOWN, yearWithout: UNKNOWN_SHARE, withinShare: null, kept: null };
 
 /**
- * What laws of the same mean may do to downtime at the worst: two faults at once make up (1 + cv²)/2 times as much of it
- * as with exponential repairs, and a cv above 4 is unheard of.
+ * The worst-case factor on downtime from replacing distributions with others of the same mean. Double faults cause (1 +
+ * cv²)/2 times as much downtime as with exponential repairs, and a cv above 4 is unheard of.
  */
 const REPLACED_LAWS = 10;
 
 /**
- * What the downtime alone says of outages longer than so many seconds: by Markov's inequality there are no more of them in a year,
- * nor years with one, than its downtime would fill.
- * @param isApproximate laws were replaced by others of the same mean.
+ * Bounds the annual number of outages longer than `seconds`, and so the fraction of years with one, from the downtime
+ * alone (Markov's inequality).
+ * @param isApproximate whether distributions were replaced by others with the same mean.
  */
 export function tooLongAtMost(unavailability: number, seconds: number, isApproximate: boolean): number {
   return (unavailability * YEAR * (isApproximate ? REPLACED_LAWS : 1)) / seconds;

@@ -6,18 +6,18 @@ import type { Held, OfClass, RpoResult, RtoResult } from "./results.js";
 import type { Compliance } from "./verdict.js";
 import { absentText, mostly, span } from "./words.js";
 
-/** What is said of times that are asked. */
+/** The wording of the rows for an RTO or RPO. */
 export interface Told {
   readonly name: string;
-  /** After each time. */
+  /** The suffix after each time. */
   readonly until: string;
-  /** Where nothing tells. */
+  /** The text for an unknown result. */
   readonly unknown: string;
   /** What one value of an empirical distribution is called. Default: "drill". */
   readonly observation?: string;
 }
 
-/** Times that are asked as one row, or as a row for each class that they state. */
+/** Builds the rows for an RTO or RPO: one row, or one per stated class. */
 export function rowsOfTimes(result: RtoResult | RpoResult | null, compliance: Compliance, told: Told): Held[] {
   if (!result) return [];
   const { objective, byClass, verdict } = result;
@@ -38,7 +38,7 @@ export function rowsOfTimes(result: RtoResult | RpoResult | null, compliance: Co
   }));
 }
 
-/** The same is said shorter where there is a row for each class. */
+/** Rows per class use shorter wording. */
 const ALONE = { never: "no incident that loses more, by the assumptions", years: "of years without a violation" };
 const AMONG_OTHERS: typeof ALONE = { never: "no loss, by the assumptions", years: "of years" };
 
@@ -52,7 +52,7 @@ function keptText(
   { never, years }: typeof ALONE,
 ): string {
   if (yearWithout.low === 1 && kept.low === (kept.mean ?? kept.low)) {
-    // What is lost is allowed, and still lost.
+    // A loss within the RPO is still reported.
     const most = Math.max(0, ...Object.values(causes).map(({ longest }) => longest ?? 0));
     return most > 0 ? `at most ${formatDuration(most)} lost` : never;
   }

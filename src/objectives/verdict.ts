@@ -6,47 +6,49 @@ import type { Interval } from "../kernel/statistics/interval.js";
 import type { OneTime } from "./byClass.js";
 import type { Verdict } from "./results.js";
 
-/** Is a figure that must not exceed `most` within it, beyond it, or is the interval across it? */
+/**
+ * Judges an estimate against an upper limit. The verdict is undecided if its confidence interval contains the limit.
+ */
 export function atMost(estimate: Interval, most: number): Verdict {
   if (estimate.high <= most) return "met";
   return estimate.low > most ? "missed" : "undecided";
 }
 
-/** The same for a figure that must reach `least`. */
+/** Judges an estimate against a lower limit. The verdict is undecided if its confidence interval contains the limit. */
 export function atLeast(estimate: Interval, least: number): Verdict {
   if (estimate.low >= least) return "met";
   return estimate.high < least ? "missed" : "undecided";
 }
 
-/** Of several things asked at once: missed if one is, met if all are. */
+/** Combines verdicts: missed if any is missed, met if all are met, and undecided otherwise. */
 export function ofAll(verdicts: readonly Verdict[]): Verdict {
   if (verdicts.includes("missed")) return "missed";
   return verdicts.includes("undecided") ? "undecided" : "met";
 }
 
 /**
- * How often a time has to be kept: after a share of the disruptions, or, with `years`, in a share of the years. What happens once in
- * twenty years is kept in nineteen of them by doing nothing about it.
+ * How often an RTO or RPO must be met: in a fraction of disruptions or, with `years`, in a fraction of years. Note that
+ * ignoring an event that occurs once in twenty years still complies in nineteen of them.
  */
 export type Compliance = number | { readonly years: number };
 
-/** The share itself, whatever it is one of. */
+/** Returns the required fraction, whether of disruptions or of years. */
 export const shareAsked = (compliance: Compliance): number =>
   typeof compliance === "number" ? compliance : compliance.years;
 
 export const UNKNOWN_SHARE: Interval = { mean: null, low: 0, high: 1, level: 1 };
 
-/** Probability of a year without an incident that comes at this rate, as incidents of loss come one by one. */
+/** Returns the probability of a year without an incident, for Poisson incidents at this annual rate. */
 export function withoutAny({ mean, low, high, level }: Interval): Interval {
   return { mean: mean === null ? null : exp(-mean), low: exp(-high), high: exp(-low), level };
 }
 
-/** The classes of disruption that can happen in a model; one that does not tell loses nodes. */
+/** Lists the disruption classes that can occur in a model. A model that is not a cluster has only node failures. */
 export function classesIn(model: Model): readonly DisruptionClass[] {
   if (!isClusterModel(model)) return ["node"];
   const { classOf } = model.cluster;
   return DISRUPTION_CLASSES.filter((_, of) => classOf.includes(of));
 }
 
-/** Is a time asked after disruptions that cannot happen in the model? */
+/** Whether a target applies to a disruption class that cannot occur in the model. */
 export const isAbsent = (model: Model, { of }: OneTime): boolean => of !== undefined && !classesIn(model).includes(of);

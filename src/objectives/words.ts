@@ -5,10 +5,13 @@ import type { Interval } from "../kernel/statistics/interval.js";
 import { type AskedTime, type OneTime, timesIn } from "./byClass.js";
 import type { Compliance } from "./verdict.js";
 
-/** Where only a simulation tells. */
+/** The text for a result that only a simulation can provide. */
 export const NOT_FOLLOWED = "not known: simulate to see it (hasim run)";
 
-/** A share and where it may lie; a bound where one side is open, as no sample shows all or none; undefined where both are. */
+/**
+ * Formats the confidence interval of a fraction. If it reaches 0 or 1, which no sample can establish, only the other
+ * bound is shown; if it reaches both, the result is undefined.
+ */
 export function span({ mean, low, high }: Interval): string | undefined {
   if (mean !== null && low === high) return formatShare(mean);
   if (low <= 0 && high >= 1) return undefined;
@@ -16,7 +19,7 @@ export function span({ mean, low, high }: Interval): string | undefined {
   return low <= 0 ? `at most ${formatShare(high)}` : `${formatShare(low)} to ${formatShare(high)}`;
 }
 
-/** A share in per cent, as a person would say it; never all of them, which no sample shows. */
+/** Formats the interval of a fraction as rounded percentages. It never shows 100%, which no sample can establish. */
 export function percent({ low, high }: Interval): string {
   if (high > 0.995) return `more than ${Math.min(99, Math.floor(100 * low))} %`;
   const digits = high - low > 0.02 ? 1 : 10;
@@ -24,23 +27,23 @@ export function percent({ low, high }: Interval): string {
   return from === to ? `${to} %` : `${from} to ${to} %`;
 }
 
-/** A time as it is asked: "30 s after the loss of a node" is said by its class. */
+/** Formats an RTO or RPO target with its class, if any: "30 s for node". */
 export const timeText = ({ of, seconds }: OneTime): string =>
   of === undefined ? formatDuration(seconds) : `${formatDuration(seconds)} for ${of}`;
 
-/** Times that are to be kept most often: after disruptions, or in years. */
+/** Appends the required compliance to formatted times: "30 s after 90% of disruptions". */
 export const mostly = (times: string, compliance: Compliance): string =>
   typeof compliance === "number"
     ? `${times} after ${formatShare(compliance)} of disruptions`
     : `${times} in ${formatShare(compliance.years)} of years`;
 
-/** How often they are, as a person would say it. */
+/** Formats the achieved compliance: "after 93 to 95 % of disruptions". */
 export const often = (kept: Interval, compliance: Compliance): string =>
   typeof compliance === "number" ? `after ${percent(kept)} of disruptions` : `in ${percent(kept)} of years`;
 
-/** The same of all that are asked. */
+/** Formats all targets of an RTO or RPO with the required compliance. */
 export const allMostly = (asked: AskedTime, compliance: Compliance): string =>
   mostly(timesIn(asked).map(timeText).join(", "), compliance);
 
-/** Why an objective for a class of disruption cannot be judged, and what would let it be. */
+/** Explains why an objective for a disruption class cannot be judged, and what would add that class to the model. */
 export const absentText = (of: DisruptionClass): string => `nothing of that class is in this model (${BROUGHT_BY[of]})`;

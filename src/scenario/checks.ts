@@ -24,8 +24,8 @@ import { isCluster } from "./stack/stackAsked.js";
 import { stackFindings } from "./stack/stackChecks.js";
 
 /**
- * All nodes: as said, as the classes, sites or racks add up, or as the
- * architecture has them; undefined where there is none of that name.
+ * Returns the total number of nodes: `nodes` if given, else the sum over node classes, sites or racks, else the
+ * architecture's default. Returns undefined if that architecture is unknown.
  */
 export function totalNodes(
   written: Pick<Written, "nodes" | "nodeClasses" | "sites" | "network" | "architecture">,
@@ -38,14 +38,17 @@ export function totalNodes(
   return architectureNamed(architectureName(written))?.defaultNodes;
 }
 
-/** A scenario with needs alone asks for a plan, one with a drill alone strikes a platform; until then it is one node. */
+/**
+ * Returns the name of the scenario's architecture. A scenario with only `needs` (a plan) or only `drill` names none and
+ * counts as a single node.
+ */
 export function architectureName(written: Pick<Written, "architecture">): string {
   return written.architecture ?? UNNAMED.name;
 }
 
 /**
- * The same, each service of a stack with the nodes that its architecture
- * has when nothing is said, if they reach for all places it is in.
+ * Gives each cluster service of a stack its architecture's default node count, if that is enough for all the failure
+ * domains it is in.
  */
 export function counted(written: Written): Written {
   if (!written.stack) return written;
@@ -56,7 +59,10 @@ export function counted(written: Written): Written {
   return { ...written, stack: { ...written.stack, services: Object.fromEntries(services) } };
 }
 
-/** What is well formed and still cannot be: counts that do not add up, names nobody knows, redundancy that is none. */
+/**
+ * Finds errors in a scenario that matches the schema: counts that do not add up, unknown names, redundancy that has no
+ * effect.
+ */
 export function impossibilities(written: Written, catalogue: Catalogue): Finding[] {
   if (written.stack) {
     const alone = (service: Written) => impossibilities(service, catalogue);
@@ -84,7 +90,7 @@ export function impossibilities(written: Written, catalogue: Catalogue): Finding
   ].slice(0, MOST_PROBLEMS);
 }
 
-/** What a node fails by when nothing is said: modes with presets, but for those that have to be named. */
+/** Lists a node's default failure modes: those with presets, except the ones that apply only if named. */
 export const usualModes = (catalogue: Catalogue): string[] =>
   namesUnder(catalogue, "failures").filter((name) => !catalogue.presets.has(`failures.${name}.onlyIfNamed`));
 
@@ -92,7 +98,7 @@ function sectionFindings(written: Written, nodes: number | undefined, catalogue:
   const modes = modesOf(written, usualModes(catalogue));
   const about: About = { ...designsFor(written.architecture), nodes, modes, defaults: defaultsFrom(catalogue) };
   const { demand, capacityPerNode } = written.needs?.services?.[0] ?? {};
-  // Who asks for a plan says among the needs how much there is to do.
+  // A plan request gives the load under `needs`.
   const isQuestion = written.architecture === undefined && written.service?.demand === undefined;
   const whole = isQuestion ? { ...written, service: { ...written.service, demand, capacityPerNode } } : written;
   return Object.values(SECTIONS).flatMap((section) => section.findings?.(whole, about) ?? []);
@@ -132,7 +138,7 @@ function countFindings(written: Written): Finding[] {
   const nodes = totalNodes(written);
   const found: Finding[] = [];
   const { nodeClasses, service } = written;
-  // Without a design that exists, how many nodes it takes is not yet the question.
+  // The architecture is unknown, so there is no node count to check yet.
   if (nodes === undefined) return [];
   const sum = nodeClasses?.reduce((total, { count }) => total + count, 0);
   if (sum !== undefined && sum !== nodes) {
@@ -232,7 +238,10 @@ function unknownModeFindings(path: PathPart[], name: string, mode: WrittenMode, 
   return [{ path, message, suggestion: meant, example: meant === undefined ? "life: 5y" : undefined, at: "key" }];
 }
 
-/** The rate of a life with a memory cannot be divided into what nodes share and what they do not. */
+/**
+ * Rejects a beta factor on a non-exponential lifetime, whose rate cannot be split into common-cause and independent
+ * shares.
+ */
 function betaFindings(path: PathPart[], mode: WrittenMode, commonCause: Written["commonCause"]): Finding[] {
   const life = mode.life ?? mode.every;
   const shared = mode.beta ?? commonCause?.beta ?? (commonCause && commonCause.every === undefined ? 1 : 0);
@@ -241,7 +250,7 @@ function betaFindings(path: PathPart[], mode: WrittenMode, commonCause: Written[
   return [{ path: [...path, mode.life === undefined ? "every" : "life"], message, suggestion: "beta: 0%" }];
 }
 
-/** Seconds; of each year of a horizon the downtime is kept. */
+/** The longest allowed horizon, in seconds. It is limited because downtime is stored for each year of the horizon. */
 export const LONGEST_HORIZON = 1e6 * YEAR;
 
 function timeFindings({ horizon, needs }: Written): Finding[] {

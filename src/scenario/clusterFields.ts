@@ -15,7 +15,7 @@ const checks = block({
   fixedRate: z.boolean().optional().describe("true: every runs from start to start."),
 }).describe("Checks that hang until their own timeout.");
 
-/** A failure falls anywhere between two checks. */
+/** Returns the detection time of a health check. A failure occurs at a uniformly random time between two checks. */
 const lawOfChecks = (check: z.output<typeof checks>): LawNotation => ({
   uniform: [checksFailed(check), checksFailed(check) + check.every],
 });
@@ -24,7 +24,9 @@ const [bare, kinds] = (
   law as unknown as z.ZodUnion<[z.ZodType<LawNotation>, z.ZodObject<{ check: z.ZodOptional<typeof checks> }>]>
 ).options;
 
-/** From a failure to its declaration: any law, and as one more kind of them the checks that it follows from. */
+/**
+ * Schema of the time from a failure to its detection: any distribution, or the health check that it is derived from.
+ */
 const detection: z.ZodType<LawNotation> = z
   .union([
     bare,
@@ -83,14 +85,14 @@ const failures = z
     "Failure modes by name: exactly these. hardware, os, application, gray, flapping and gpu have presets: {hardware: {}}.",
   );
 
-/** What ends a takeover that did not work; the first unless told. */
+/** The ways a failed failover can end. The first is the default. */
 const TAKEOVER_FAILED = ["goes back", "waits for a person"] as const;
 
 const sections = Object.fromEntries(
   Object.entries(SECTIONS).map(([name, { schema }]) => [name, schema.meta({ id: name }).optional()]),
 ) as unknown as SectionSchemas;
 
-/** What is said of one cluster: a scenario has these fields, and so has each cluster of a stack. */
+/** The schema fields that describe one cluster, shared by a scenario and by each cluster of a stack. */
 export const clusterFields = {
   architecture: z.string().min(1).optional().describe("The design: single, active-passive, n+1…"),
   nodes: nodeCount.optional().describe("All nodes, spares included."),

@@ -13,18 +13,18 @@ import { scenarioSchema } from "./schema.js";
 import { yamlOfScenario } from "./size.js";
 import { withSparesNamed } from "./sparesNamed.js";
 
-/** The text of a scenario as plain data in the spelling of the schema, with what flags say laid over it. */
+/** A scenario's text as plain data, normalized to the schema's spelling, with command-line overrides applied. */
 export interface Document {
-  /** undefined when nothing can be made of the text; then there is at least one problem. */
+  /** Undefined if the text cannot be parsed; `problems` then has at least one entry. */
   readonly data: unknown;
   readonly problems: readonly Problem[];
   /** Values and names that are accepted but may not mean what their author meant. */
   readonly warnings: readonly Problem[];
-  /** Gives a finding its place in the text as it was written, or the flag that it is about. */
+  /** Converts a finding to a problem located in the source text, or attributed to the flag that set the field. */
   problemAt(finding: Finding): Problem;
 }
 
-/** Reads a scenario's text, in whatever letters its keys and words are written. Never throws for what a person wrote. */
+/** Parses a scenario's text and normalizes the spelling of its keys and keywords. Never throws on bad input. */
 export function readDocument(
   text: string,
   fileName: string,
@@ -73,35 +73,40 @@ export function readDocument(
 /** Keys that hold names of failure modes. */
 const MODE_KEYS = ["failures", "faults", "failsWith", "replaces"];
 
-/** Adds names of failure modes that stay as they are written. */
+/** Adds failure mode names whose spelling must not be normalized. */
 function keepModeNames(names: KnownNames, modes: readonly string[]): KnownNames {
   if (modes.length === 0) return names;
   const known = new Map([...modes.map((name) => [name, name] as const), ...names.failures!]);
   return { ...names, ...Object.fromEntries(MODE_KEYS.map((key) => [key, known])) };
 }
 
-/** The text of the flag that gives just this field. */
+/** Returns the text of the flag that sets exactly this field, if any. */
 function asGiven(path: readonly PathPart[], overrides: Overrides): string | undefined {
   const flag = overrideOf(path, overrides);
   return flag !== undefined && alike(flag) === alike(path.join(".")) ? overrides[flag]!.trim() : undefined;
 }
 
-/** What could stand there is part of the message: nothing that was meant. */
+/** Appends a finding's example to its message. An example is not a suggestion of what the author meant. */
 function withExample({ example, ...finding }: Finding, isFlag: boolean): Finding {
   if (example === undefined) return finding;
   return { ...finding, message: `${finding.message} (such as ${isFlag ? inFlags(example) : example})` };
 }
 
-/** A path as it stands in a text that may have it as a key at the top: `objectives.rto`. */
+/** Converts a path to its form in the source, which may use a dotted top-level key such as `objectives.rto`. */
 function foldedIn(data: unknown, path: readonly PathPart[]): readonly PathPart[] {
   const last = path.findLastIndex((_, i) => i > 0 && Object.hasOwn(Object(data), path.slice(0, i + 1).join(".")));
   return last < 0 ? path : [path.slice(0, last + 1).join("."), ...path.slice(last + 1)];
 }
 
-/** JSON is what programs write, the library's own callers among them: 1 is the whole there, beside 0.95. */
+/**
+ * Matches JSON input. Programs write it, including the library's callers, so there 1 means 100%, just as 0.95 means
+ * 95%.
+ */
 const BY_PROGRAM = /^\s*\{\s*"/;
 
-/** Without the top keys that only hold what others take in (`x-base: &base`), as in files for containers and pipelines. */
+/**
+ * Removes top-level keys that only hold YAML anchors (`x-base: &base`), a convention of container and pipeline files.
+ */
 function withoutTemplates(data: unknown): unknown {
   if (typeof data !== "object" || data === null || !Object.keys(data).some((key) => TEMPLATE.test(key))) return data;
   return Object.fromEntries(Object.entries(data).filter(([key]) => !TEMPLATE.test(key)));
@@ -109,7 +114,7 @@ function withoutTemplates(data: unknown): unknown {
 
 const TEMPLATE = /^(x-|\.)/;
 
-/** What stands at a path of a document; undefined where nothing does. */
+/** Returns the value at a path of a document, or undefined if there is none. */
 export function valueAt(data: unknown, path: readonly PathPart[]): unknown {
   return path.reduce((block: unknown, part) => {
     const holds = typeof block === "object" && block !== null && Object.hasOwn(block, part);
@@ -119,7 +124,7 @@ export function valueAt(data: unknown, path: readonly PathPart[]): unknown {
 
 const known = new WeakMap<Catalogue, KnownNames>();
 
-/** Names with presets, where a scenario may also have names of its own; looked up once for a catalogue. */
+/** Returns the preset names for the keys that also accept custom names. Cached per catalog. */
 function namesIn(catalogue: Catalogue): KnownNames {
   const names = getOrCompute(known, catalogue, () => {
     const failures = listReservedModes(catalogue);

@@ -4,8 +4,8 @@ import { readYaml } from "../input/yaml/yamlText.js";
 import { isObject, listEntries } from "../kernel/collections.js";
 
 /**
- * Fields given on the command line, in the notation of the file: `{ "objectives.rto": "60s", nodes: "6" }`; an item of a list by its
- * number, from 0: `needs.services.0.growth`.
+ * Fields set on the command line, in the file's notation: `{ "objectives.rto": "60s", nodes: "6" }`. List items are
+ * indexed from 0: `needs.services.0.growth`.
  */
 export type Overrides = Readonly<Record<string, string>>;
 
@@ -24,8 +24,8 @@ const FLAGS: Readonly<Record<string, string>> = {
 };
 
 /**
- * The flag that gives a field: its last word with dashes, `downtimeCost` → `--downtime-cost`; architecture is `--arch`,
- * and a platform's settings are given with `--set`.
+ * Returns the flag that sets a field, usually its last key in kebab case: `downtimeCost` → `--downtime-cost`.
+ * Exceptions include `--arch` for the architecture and `--set` for platform settings.
  */
 export function flagOf(path: string): string {
   if (/^(drill|platform)\.settings(\.|$)/.test(path)) return "--set";
@@ -33,7 +33,7 @@ export function flagOf(path: string): string {
   return FLAGS[path] ?? `--${word.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 }
 
-/** Fields that a suggestion for a file may name, and that have a flag. */
+/** The paths of the fields that can appear in a suggestion and also have a flag. */
 const INSTEAD: Readonly<Record<string, string>> = {
   architecture: "architecture",
   horizon: "horizon",
@@ -41,7 +41,7 @@ const INSTEAD: Readonly<Record<string, string>> = {
   max: "needs.sites.max",
 };
 
-/** What to write instead, where a flag gave what is wrong: `horizon: 3y` is `--horizon 3y`. */
+/** Rewrites a suggestion for a file as a flag: `horizon: 3y` becomes `--horizon 3y`. */
 export function inFlags(suggestion: string): string {
   const [, field = "", value] = /^(\w+): (.+)$/.exec(suggestion) ?? [];
   return Object.hasOwn(INSTEAD, field) ? `${flagOf(INSTEAD[field]!)} ${value}` : suggestion;
@@ -49,13 +49,18 @@ export function inFlags(suggestion: string): string {
 
 const OF_MONEY = /^(needs\.)?(downtimeCost|budget|dataLossCost)(\.|$)/;
 
-/** Said of what is left of "$5000/min" once a shell has put its fifth word, which is not there, in the place of $5. */
+/**
+ * Returns a hint about quoting if an amount looks like what remains of "$5000/min" after a shell has expanded `$5` to
+ * nothing; otherwise "".
+ */
 export function eatenByShell(path: string, text: string): string {
   if (!OF_MONEY.test(path) || !/^[\d.,]+\s*[kKmM]?\s*(\/|$)/.test(text.trim())) return "";
   return `; in double quotes a shell takes "$5" for a word of its own: write ${flagOf(path)} '$5000/min' in single quotes`;
 }
 
-/** The document with the overrides laid over it; problems are those of the texts themselves, each under its flag. */
+/**
+ * Applies the overrides to a document. Also returns the problems in the flags' own text, each attributed to its flag.
+ */
 export function overlaid(
   document: unknown,
   overrides: Overrides,
@@ -86,7 +91,7 @@ function expandSloShorthand(document: unknown): unknown {
   return typeof slo === "string" || typeof slo === "number" ? withField(document, ["slo", "target"], slo) : document;
 }
 
-/** Paths of settings that flags give while nothing says of what platform. */
+/** Returns the paths of platform settings that flags set although no platform is named. */
 function settingsOfNothing(document: unknown, overrides: Overrides): string[] {
   return (
     [
@@ -103,7 +108,7 @@ function fieldOf(block: unknown, name: string): unknown {
   return isObject(block) ? (block as Record<string, unknown>)[name] : undefined;
 }
 
-/** The override that a path lies in, or one that lies in it: its problems belong to the flag. */
+/** Finds the override at, above or below a path. Problems at that path are attributed to its flag. */
 export function overrideOf(path: readonly PathPart[], overrides: Overrides): string | undefined {
   const text = alike(path.join("."));
   const given = Object.keys(overrides);
@@ -111,14 +116,17 @@ export function overrideOf(path: readonly PathPart[], overrides: Overrides): str
   return above ?? given.find((key) => alike(key).startsWith(`${text}.`));
 }
 
-/** What stands at a path, however its keys are written. */
+/** Checks whether a path has a value, ignoring how its keys are spelled. */
 const isThere = (data: unknown, path: readonly string[]): boolean =>
   path.reduce((block: unknown, part) => {
     const entries = listEntries(block);
     return entries.find(([key]) => alike(key) === alike(part))?.[1];
   }, data) !== undefined;
 
-/** A document in which `objectives.rto: 30s` stands at the top for a block in a block, as paths are told and flags lay them over. */
+/**
+ * Expands dotted top-level keys such as `objectives.rto: 30s`, the form that messages and overrides use, into nested
+ * blocks.
+ */
 export function unfolded(data: unknown): unknown {
   const entries = listEntries(data);
   const paths = entries.filter(([key]) => /^\w+(\.\w+)+$/.test(key));
@@ -137,7 +145,7 @@ function withField(data: unknown, [part, ...rest]: readonly string[], value: unk
     return list.toSpliced(Number(part), 1, withField(list[Number(part)], rest, value));
   }
   const block: Record<string, unknown> = isObject(data) && !Array.isArray(data) ? { ...data } : {};
-  // What is there already goes by the name it has there.
+  // Keep the spelling of an existing key.
   const name = Object.hasOwn(block, part)
     ? part
     : (Object.keys(block).find((key) => alike(key) === alike(part)) ?? part);

@@ -9,11 +9,13 @@ interface NamedModes {
   readonly modes: Readonly<Record<string, unknown>>;
 }
 
-/** The keys that lead to a `failures` block, and those whose entries have free names or are numbered. */
+/**
+ * Keys that lead to a `failures` block: directly (`CONTAINERS`), or through named or numbered entries (`COLLECTIONS`).
+ */
 const CONTAINERS = new Set(["node", "stack"]);
 const COLLECTIONS = new Set(["nodeclasses", "services"]);
 
-/** Finds the `failures` blocks of a scenario that is not validated yet, in whatever letters its keys are written. */
+/** Finds the `failures` blocks of a scenario that is not validated yet, regardless of how its keys are spelled. */
 function findModeBlocks(data: unknown, path: readonly PathPart[] = []): NamedModes[] {
   return listEntries(data).flatMap(([key, value]) => {
     const [here, word] = [[...path, key], alike(key)];
@@ -27,8 +29,8 @@ function findModeBlocks(data: unknown, path: readonly PathPart[] = []): NamedMod
 }
 
 /**
- * Lists the names of failure modes that differ from another in the same block only by their spelling, as `OS` beside `os`. Each of them
- * is a mode of its own, while `OS` alone is the preset `os`.
+ * Lists failure mode names that differ from another in the same block only in spelling, such as `OS` next to `os`. Each
+ * is then a separate mode, whereas `OS` alone means the preset `os`.
  */
 export const listHomonyms = (data: unknown): string[] =>
   findModeBlocks(data).flatMap(({ modes }) => {
@@ -41,7 +43,7 @@ export const listHomonyms = (data: unknown): string[] =>
 export const listReservedModes = (catalogue: Catalogue): string[] =>
   namesUnder(catalogue, "failures").filter((name) => !catalogue.presets.has(`failures.${name}.customIfLifeGiven`));
 
-/** The preset failure mode that a name resembles, if any. */
+/** Returns the preset failure mode that a name resembles, if any. */
 export const findSimilarMode = (name: string, presets: readonly string[]): string | undefined =>
   alike(name) === "operatingsystem" ? "os" : nearest(name, presets);
 
@@ -54,7 +56,7 @@ export const findModeWarnings = (data: unknown, presets: readonly string[]): Fin
     Object.entries(modes).flatMap(([name, mode]): Finding[] => {
       const preset = presets.includes(name) ? undefined : findSimilarMode(name, presets);
       if (preset === undefined || Object(mode).repair !== undefined) return [];
-      // A preset's name with more to it, such as wornHardware, is meant as it stands.
+      // A longer name that contains a preset's name, such as `wornHardware`, is deliberate.
       if (name.toLowerCase().includes(preset) && name.length > preset.length + 1) return [];
       const message = `${quote(name)} can mean the preset ${quote(preset)} or a custom failure mode, and is read as a custom one. Write ${preset}, or give it a repair time`;
       return [{ path: [...path, name], message, at: "key" }];

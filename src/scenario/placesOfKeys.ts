@@ -13,13 +13,16 @@ interface Shape {
 
 interface Known {
   readonly places: ReadonlyMap<string, readonly string[]>;
-  /** The keys by all their writings and other names. */
+  /** Maps every spelling and synonym to its key. */
   readonly writings: ReadonlyMap<string, string>;
 }
 
 let known: Known | undefined;
 
-/** Where in a scenario a key may stand, as paths: "need" → ["service.need"]. However it is written: pre-vote is preVote, MTBF life. */
+/**
+ * Returns the paths at which a key is allowed in a scenario: "need" → ["service.need"]. Accepts any spelling or
+ * synonym: pre-vote for `preVote`, MTBF for `life`.
+ */
 export function placesOf(key: string): readonly string[] {
   if (known === undefined) {
     const places = everyPlace();
@@ -34,12 +37,12 @@ function everyPlace(): Map<string, string[]> {
   const whole = scenarioJsonSchema() as Shape;
   const walk = (given: Shape, path: string): void => {
     const name = given.$ref?.replace("#/$defs/", "");
-    // What lies within itself is gone through once.
+    // Visit a recursive definition only once.
     if (name !== undefined && within.includes(name)) return;
     if (name !== undefined) within.push(name);
     const shape = name === undefined ? given : whole.$defs![name]!;
     for (const [key, inner] of Object.entries(shape.properties ?? {})) {
-      // A service of a stack has the fields of a scenario again; the nearer place is the one to tell.
+      // A stack's services repeat the scenario's fields; report only the shorter path.
       if (path.startsWith("stack.") && places.has(key)) continue;
       const here = path === "" ? key : `${path}.${key}`;
       const others = places.get(key) ?? [];

@@ -14,14 +14,17 @@ import { warnOfClientSettingsInRun } from "../platforms/shared/settings/warnings
 import { SETTINGS } from "../platforms/shared/settings/written.js";
 import type { PlatformInForce } from "./scenario.js";
 
-/** What strikes the platform when a node fails in one of the modes that have presets. */
+/** The fault that the platform sees for each failure mode that has a preset. */
 const FAULT_OF_MODE: Readonly<Record<string, FaultKind>> = {
   hardware: "hostLoss",
   os: "hostLoss",
   application: "kill",
 };
 
-/** `settings:` of a platform. There are hundreds in all: only those of one that is named are looked at. */
+/**
+ * Returns the schema of a platform's `settings:`. It is lazy: there are hundreds of settings, and only the named
+ * platform's are needed.
+ */
 export const settingsField = remembered((name: Platform) =>
   z
     .lazy(() => SETTINGS[name])
@@ -44,12 +47,12 @@ function written(name: Platform) {
 type Option = ReturnType<typeof written>;
 const options = () => (Object.keys(PLATFORMS) as Platform[]).map(written) as [Option, ...Option[]];
 
-/** `platform:` of a scenario: the software that detects failures and takes over. */
+/** Schema of a scenario's `platform:` section: the software that detects failures and fails over. */
 export const platform = whenMet(() => z.discriminatedUnion("name", options(), { error: knowing(["name"]) }))
   .describe("The cluster software: its own detection and takeover replace those of the failure modes it can tell.")
   .meta({ id: "platform" });
 
-/** What a written scenario says that concerns its platform. */
+/** The fields of a raw scenario that concern its platform. */
 interface Asked {
   readonly platform?: z.output<typeof platform> | undefined;
   readonly objectives?: { readonly rtoAt?: string | undefined } | undefined;
@@ -59,7 +62,7 @@ interface Asked {
   readonly nodeClasses?: readonly { readonly failures?: object | undefined }[] | undefined;
 }
 
-/** The platform of a scenario that passed its checks. */
+/** Resolves the platform of a validated scenario, filling in default settings. */
 export function platformInForce(
   { platform: written, objectives }: Asked,
   catalogue: Catalogue,
@@ -80,7 +83,7 @@ export function platformInForce(
   };
 }
 
-/** Without a platform nobody tells a service from its clients. */
+/** Rejects `rtoAt` without a platform: only a platform distinguishes service recovery from client recovery. */
 function clientsApart({ objectives, drill }: Asked): Finding[] {
   if (objectives?.rtoAt === undefined || drill !== undefined) return [];
   const message =
@@ -88,7 +91,7 @@ function clientsApart({ objectives, drill }: Asked): Finding[] {
   return [{ path: ["objectives", "rtoAt"], message, at: "key" }];
 }
 
-/** Settings that contradict one another, and failure modes that nobody has. */
+/** Finds contradictory platform settings and references to unknown failure modes. */
 export function platformFindings(
   asked: Asked,
   presetModes: readonly string[],
@@ -126,6 +129,9 @@ function stallFindings(name: Platform, { stalls }: Asked): Finding[] {
   return [{ path: ["stalls", "kind"], message: `${name} knows no ${kind} that passes`, suggestion: ending[0] }];
 }
 
+/**
+ * Lists the names of the failure modes that a scenario's nodes have, including the presets where none are specified.
+ */
 export function modesOf({ node, nodeClasses }: Asked, presetModes: readonly string[]): string[] {
   const written = [node?.failures, ...(nodeClasses ?? []).map(({ failures }) => failures)];
   const said = written.flatMap((failures) => Object.keys(failures ?? {}));

@@ -30,14 +30,17 @@ import { resolveSlo } from "./slo.js";
 import { detectionOf, specOf } from "./spec.js";
 import { stackOf } from "./stack/stackAsked.js";
 
-/** A scenario, and a way to say where in the text something about it is wrong after all; or every problem of the text. */
+/**
+ * The result of parsing: a scenario with a function that locates later findings in its text, or all problems in the
+ * text.
+ */
 export type ScenarioRead =
   | {
       readonly scenario: Scenario;
       readonly problemAt: (finding: Finding) => Problem;
-      /** It names needs and no design: only a plan can answer it. */
+      /** True if the scenario has `needs` and no design, so that only the planner can answer it. */
       readonly isForPlan: boolean;
-      /** The same with other presets, without reading the text once more. */
+      /** Rebuilds the scenario with other presets without parsing the text again. */
       withPresets(catalogue: Catalogue): ScenarioRead;
     }
   | { readonly problems: readonly Problem[] };
@@ -77,7 +80,7 @@ export function readScenario(
   return filledFrom(withOwn(catalogue));
 }
 
-/** What stands in the document and all that is wrong with it. */
+/** Validates a document, returning the raw scenario (if well formed) and all findings. */
 function validated(data: unknown, catalogue: Catalogue): { written?: Written; found: Finding[] } {
   const read = scenarioSchema.safeParse(data, { reportInput: true });
   if (read.success) {
@@ -85,7 +88,8 @@ function validated(data: unknown, catalogue: Catalogue): { written?: Written; fo
     return { written, found: impossibilities(written, catalogue) };
   }
   const malformed = findings(read.error.issues, [], placesOf).map((finding) => tooFewNodes(finding, data));
-  // What is well formed is checked all the same, so that a person need not come back for it. A block may be nothing without a part.
+  // Check the well-formed remainder too, so that the user sees all errors at once. If a block is invalid without its
+  // malformed field, remove the whole block.
   const without = (part: (path: readonly PathPart[]) => readonly PathPart[]) => {
     const parts = new Map(malformed.map(({ path }) => [pathText(part(path)), part(path)]));
     return { parts, rest: scenarioSchema.safeParse(withoutParts(data, [...parts.values()]), { reportInput: true }) };
@@ -99,12 +103,18 @@ function validated(data: unknown, catalogue: Catalogue): { written?: Written; fo
   return { found: [...malformed, ...impossible.filter(isSound)] };
 }
 
-/** Was a malformed part taken out of the block at this path? That something is not in it is then no wonder. */
+/**
+ * Checks whether a malformed field was removed from the block at this path, which would explain why something is
+ * missing there.
+ */
 function isLessFor(path: readonly PathPart[], parts: ReadonlyMap<string, unknown>): boolean {
   return [...parts.keys()].some((part) => part.startsWith(`${pathText(path)}.`));
 }
 
-/** No number of nodes is right for every design: where one is named, what it has when nobody says is a way out. */
+/**
+ * Rewrites an error about a node count below 1 to suggest the named architecture's default, since no count suits every
+ * design.
+ */
 function tooFewNodes(finding: Finding, data: unknown): Finding {
   const { architecture = "", nodes } = data as { architecture?: unknown; nodes?: unknown };
   const usual = architectureNamed(String(architecture))?.defaultNodes;
@@ -112,7 +122,10 @@ function tooFewNodes(finding: Finding, data: unknown): Finding {
   return { ...finding, message: `${quote(nodes)} is too few for ${architecture}`, suggestion: String(usual) };
 }
 
-/** Checks that read other fields too: while one of those is malformed, what they find would only be its echo. */
+/**
+ * The fields that each block's checks read. While one of them is malformed, those checks would only report follow-on
+ * errors.
+ */
 const READS: Readonly<Record<string, readonly string[]>> = {
   nodes: ["nodes", "nodeClasses", "architecture", "needs", "drill", "stack"],
   architecture: ["architecture", "needs", "drill", "stack"],
@@ -121,14 +134,17 @@ const READS: Readonly<Record<string, readonly string[]>> = {
   service: ["service", "nodes", "nodeClasses", "architecture"],
 };
 
-/** The parts that a check of this one reads; in a service of a stack, those of the service and what is common to all. */
+/**
+ * Lists the fields that the checks of this path read. For a service of a stack, these are the service's own fields and
+ * the shared ones.
+ */
 function readFor([block = "", , service, field = ""]: readonly PathPart[]): readonly string[] {
   if (block !== "stack") return READS[block] ?? [];
   const read = READS[field] ?? [];
   return [...read, ...read.map((part) => `stack.services.${service}.${part}`)];
 }
 
-/** Of a key that is there under a misspelt name, or in a wrong place, it is not also said that it is missing. */
+/** Drops "is missing" findings for keys that are present but misspelled or misplaced. */
 function withoutMisnamed(found: readonly Finding[], data: unknown): readonly Finding[] {
   const meant = found.flatMap(({ path, suggestion, at }) => {
     if (at !== "key" || suggestion === undefined) return [];
@@ -137,7 +153,7 @@ function withoutMisnamed(found: readonly Finding[], data: unknown): readonly Fin
   return found.filter(({ path }) => !meant.includes(pathText(path)) || valueAt(data, path) !== undefined);
 }
 
-/** The first problem of each place, in the order of the text. */
+/** Keeps the first problem at each source location, sorted in text order. */
 function oneAPlace(problems: readonly Problem[]): Problem[] {
   const places = new Set<string>();
   const first = problems.filter((problem) => {
@@ -150,7 +166,7 @@ function oneAPlace(problems: readonly Problem[]): Problem[] {
 function scenarioOf(written: Written, fileName: string, catalogue: Catalogue): Scenario {
   const defaults = defaultsFrom(catalogue);
   let contract = written.repairContract;
-  // Who repairs goes with what is repaired: nobody comes to mend a rented machine.
+  // The repair contract and the price list imply each other: no technician comes to repair a rented machine.
   const implied = contract === undefined ? undefined : listOf(catalogue, contract);
   const rented = written.environment === "cloud" ? "cloud" : undefined;
   const prices = written.prices ?? implied ?? rented ?? defaults.word("prices", "operations.prices");
@@ -168,7 +184,7 @@ function scenarioOf(written: Written, fileName: string, catalogue: Catalogue): S
     });
   const spec = specify(isModeled, defaults);
   const otherSpec = simulatedCauses.length > 0 ? specify(!isModeled, defaultsFrom(catalogue)) : undefined;
-  /** Were it left out, would a default be wanted in its place? */
+  /** A field is used if omitting it would make the model need its default. */
   const isHeard = (field: "detection" | "repair") => {
     const others = defaultsFrom(catalogue);
     const contract = () => others.word("repairContract", `operations.repairContract.${list}`);

@@ -7,15 +7,16 @@ import { scenarioSchema } from "./schema.js";
 
 const TELLTALE_KEY = /(^|^\{\s*)["']?(architecture|needs|stack|drill|experiment|title)["']?\s*:/m;
 
-/** Lines and keys that are examined at most. */
+/** The maximum number of lines and keys to examine. */
 const SAMPLE_SIZE = 2000;
 
-/** Whether a text has a top-level key that marks it as a scenario. Parses nothing. */
+/** Checks, without parsing, whether a text has a top-level key that marks it as a scenario. */
 export const hasTelltaleKey = (text: string): boolean => TELLTALE_KEY.test(text);
 
 /**
- * Whether a text is meant as a scenario, valid or not: it is empty, has a telltale key, or a third of its top-level keys are those of a
- * scenario. One or two lines also pass if every key is a misspelled or misplaced scenario key.
+ * Checks whether a text is meant as a scenario, valid or not: it is empty, has a key that marks a scenario, or at least
+ * a third of its top-level keys are scenario keys. One or two lines also pass if every key is a misspelled or misplaced
+ * scenario key.
  */
 export function resemblesScenario(text: string, fileName: string, catalogue: Catalogue): boolean {
   if (hasTelltaleKey(text)) return true;
@@ -23,7 +24,7 @@ export function resemblesScenario(text: string, fileName: string, catalogue: Cat
   const lines = text.split("\n", SAMPLE_SIZE).filter((line) => /^\s*[^\s#]/.test(line));
   const keys = (data instanceof Object ? Object.keys(data) : findOutermostKeys(lines)).slice(0, SAMPLE_SIZE).map(alike);
   const isShort = lines.length <= 2;
-  // A syntax error says more about a short text without keys, and quotes none of it.
+  // For a short text without keys, a syntax error is more helpful, and it quotes none of the text.
   if (keys.length === 0) return data === undefined ? isShort : data instanceof Object;
   const topLevel = Object.keys(scenarioSchema.shape).map(alike);
   const isMisspelled = (key: string) => nearest(key, topLevel) !== undefined;
@@ -32,7 +33,7 @@ export function resemblesScenario(text: string, fileName: string, catalogue: Cat
   return isShort && keys.every((key) => isMisspelled(key) || placesOf(key).length > 0);
 }
 
-/** The least indented keys of a text that is not a YAML mapping. */
+/** Returns the least indented keys of a text that is not a YAML mapping. */
 function findOutermostKeys(lines: readonly string[]): string[] {
   const found = lines.flatMap((line) => {
     const indent = line.search(/[^\s{"']/);

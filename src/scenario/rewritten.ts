@@ -1,9 +1,12 @@
 import { Document, visit } from "yaml";
 
-/** A block that is no longer stands on one line. */
+/** Blocks of up to this many characters are written on one line. */
 const SHORT = 90;
 
-/** The data of a scenario as text again. What was JSON stays so, as a bare 1 is 100 % there and in doubt in YAML. */
+/**
+ * Serializes a scenario's data in the format of the original text. JSON stays JSON, because a bare 1 means 100% there
+ * but is ambiguous in YAML.
+ */
 export function rewritten(data: unknown, original: string): string {
   if (/^\s*\{\s*"/.test(original)) return `${JSON.stringify(data, null, 2)}\n`;
   const yaml = new Document(data, { aliasDuplicateObjects: false });

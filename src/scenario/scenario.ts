@@ -20,143 +20,158 @@ import type { Needs } from "./prices/needsSchema.js";
 import type { SlaCredit } from "./prices/slaCredit.js";
 import type { Slo } from "./slo.js";
 
-/** A scenario ready to run: units resolved (seconds, shares of one), every default filled and listed. */
+/**
+ * A scenario ready to run: durations are in seconds, shares are fractions, and every default is filled in and listed.
+ */
 export interface Scenario {
   readonly title: string;
   readonly description?: string | undefined;
-  /** Name of the design; whether it exists is the registry's to say. */
+  /** The name of the architecture. The registry decides whether it exists. */
   readonly architecture: string;
   readonly spec: ClusterSpec;
-  /** What surrounds it. The part that is modeled is in `spec` as well. */
+  /** The environment that the cluster runs in. Its modeled part is also in `spec`. */
   readonly environment: Environment;
   readonly seed: string;
-  /** Values and names in its text or flags that were accepted but may not mean what their author meant. */
+  /** Values and names in the text or flags that were accepted but may not mean what their author meant. */
   readonly inputWarnings?: readonly Problem[] | undefined;
   /** Length of the mission, in seconds. */
   readonly horizon: number;
-  /** Seconds at the start that long-run figures leave out; undefined = the study's own rule. */
+  /** The warm-up period that steady-state metrics exclude, in seconds. If undefined, the study chooses it. */
   readonly warmup?: number | undefined;
   readonly objectives: Objectives;
   /** The SLO to assess; undefined if there is none. */
   readonly slo?: Slo | undefined;
   readonly downtimeCost?: DowntimeCost | undefined;
-  /** What customers are paid back; undefined: nothing. */
+  /** The SLA credits paid to customers; undefined if there are none. */
   readonly slaCredit?: SlaCredit | undefined;
   readonly state: "stateless" | "stateful";
-  /** The repair contract in force; undefined when the scenario gives its own repairs. */
+  /** The repair contract in effect; undefined if the scenario specifies its own repair times. */
   readonly contract?: Contract | undefined;
   readonly prices: PriceList;
-  /** Hours a year of people beyond those that the design takes. */
+  /** Staff hours per year, in addition to those that the design requires. */
   readonly staffHours?: number | undefined;
-  /** What a plan is asked for. */
+  /** The requirements for a plan. */
   readonly needs?: Needs | undefined;
-  /** The fault that is played; such a scenario may do without a design. */
+  /** The fault to inject into a platform. A scenario with a drill needs no architecture. */
   readonly drill?: Drill | undefined;
-  /** The software that detects and takes over; undefined: the laws of the failure modes alone. */
+  /** The software that detects failures and fails over. If undefined, only the failure modes' distributions apply. */
   readonly platform?: PlatformInForce | undefined;
-  /** The faults that are played on the cluster itself. */
+  /** The faults to inject into the cluster itself. */
   readonly experiment?: ExperimentAsked | undefined;
-  /** Services that depend on one another, instead of a cluster; what is said of one then means nothing. */
+  /** Interdependent services instead of a single cluster. If set, the cluster fields are meaningless. */
   readonly stack?: StackSpec | undefined;
   readonly expect: readonly Expectation[];
   /** Every default that was used. */
   readonly assumptions: readonly Assumption[];
-  /** What is said for all failures, and whether any goes by it, or each has its own. */
+  /**
+   * For each of `detection` and `repair` that is given for all failure modes: true if any mode uses it, false if all
+   * have their own.
+   */
   readonly general: Readonly<Partial<Record<"detection" | "repair", boolean>>>;
 }
 
-/** Services that depend on one another, every default filled. */
+/** A stack of interdependent services, with every default filled in. */
 export interface StackSpec extends Dependencies {
-  /** By number, in the order they are written. */
+  /** The services, indexed in the order they are written. */
   readonly members: readonly Member[];
-  /** Defaults used for services that others run; each cluster has its own. */
+  /** The defaults used for external services. Each cluster lists its own. */
   readonly assumptions: readonly Assumption[];
 }
 
 export interface Member {
   readonly name: string;
-  /** What may fail of the service itself; null: it is only what it depends on. */
+  /** The part of the service that can fail by itself; null if the service only combines its dependencies. */
   readonly own: OwnCluster | External | null;
 }
 
-/** A cluster, as if it stood alone in a scenario. */
+/** A service that is a cluster, described by a standalone scenario. */
 interface OwnCluster {
   readonly kind: "cluster";
   readonly scenario: Scenario;
-  /** Its failure domains are those of the stack: what has the same name elsewhere in it fails with them. */
+  /**
+   * True if its failure domains are the stack's, so that a domain with the same name fails for all services at once.
+   */
   readonly sharesSites: boolean;
 }
 
-/** A service that others run, of which only this is known. */
+/** A third-party service, known only by its unavailability and outage duration. */
 export interface External {
   readonly kind: "external";
-  /** Share of time, in [0, 1). */
+  /** The fraction of time that it is down, in [0, 1). */
   readonly unavailability: number;
   readonly outage: Law;
   /** True if it stands for the outages of the environment, and not for a service of the scenario. */
   readonly isEnvironment?: boolean;
 }
 
-/** One fault that strikes the leading or serving node of one platform, many times over, while other members may be away. */
+/**
+ * A drill: one fault, injected many times into the leader or active node of a platform, while other members may be
+ * unavailable.
+ */
 export interface Drill {
   readonly platform: Platform;
   readonly fault: FaultKind;
-  /** Seconds until a fault that passes ends; undefined: never. */
+  /** The duration of a transient fault in seconds; undefined if it is permanent. */
   readonly lasts: number | undefined;
-  /** Members that are away meanwhile, and their names. */
+  /** The members that are unavailable during the drill, with their names. */
   readonly absences: readonly (Absence & { readonly target: string })[];
-  /** The platform's own as it works with them, complete: seconds and counts. */
+  /** The platform's complete effective settings, in seconds and counts. */
   readonly settings: object;
-  /** Those that it does not use as they were given. */
+  /** The settings that the platform does not use as given. */
   readonly changes: readonly SettingChange[];
-  /** Given settings without effect on this fault, and assumed configuration that decides the result. */
+  /**
+   * Warnings about given settings that have no effect on this fault, and about assumed configuration that decides the
+   * result.
+   */
   readonly warnings: readonly Warning[];
-  /** The defaults of the other client settings that were given, to find those that make no difference. */
+  /** The defaults of the other client settings that were given, used to find those that make no difference. */
   readonly clientDefaults: readonly ClientDefault[];
   readonly trials: number;
   readonly thresholds: readonly Threshold[];
-  /** The scenario names no design, so that nothing else can be asked of it. */
+  /** True if the scenario names no architecture, so that it can only be drilled. */
   readonly alone: boolean;
-  /** The settings that nobody gave. */
+  /** The settings that were left at their defaults. */
   readonly assumptions: readonly Assumption[];
 }
 
-/** A platform that a design runs on. */
+/** The platform that a design runs on, with its settings resolved. */
 export interface PlatformInForce {
   readonly name: Platform;
-  /** The platform's own as it works with them, complete: seconds and counts. */
+  /** The platform's complete effective settings, in seconds and counts. */
   readonly settings: object;
-  /** Those that it does not use as they were given. */
+  /** The settings that the platform does not use as given. */
   readonly changes: readonly SettingChange[];
-  /** Given client settings that have no effect on any fault of the scenario. */
+  /** Warnings about given client settings that have no effect on any fault of the scenario. */
   readonly warnings?: readonly Warning[];
-  /** What a failure mode is to the platform; what is not here it knows nothing of. */
+  /**
+   * Maps each failure mode to the fault that the platform sees. The platform does not handle modes that are not listed.
+   */
   readonly faults: Readonly<Record<string, FaultKind>>;
-  /** The settings that nobody gave. */
+  /** The settings that were left at their defaults. */
   readonly assumptions: readonly Assumption[];
-  /** What of the scenario its laws replaced and what not, once they have. */
+  /** Notes on which parts of the scenario the platform's distributions replaced. Set once they have been applied. */
   readonly notes?: readonly string[] | undefined;
 }
 
-/** An outage on a platform is over when the service serves again, or when its clients are served again. */
+/** When an outage on a platform counts as over: when the server is back, or when its clients are served again. */
 export type RtoAt = Objectives["rtoAt"];
 
 export interface Contract {
   readonly name: string;
   readonly price: Price;
-  /** Does it cost more for a dearer server? */
+  /** True if the contract costs more for a more expensive server. */
   readonly risesWithServer: boolean;
 }
 
 export interface PriceList {
   readonly name: string;
   readonly currency: string;
-  /** By name: server, power, loadBalancer… */
+  /** Prices by item name: `server`, `power`, `loadBalancer`… */
   readonly items: Readonly<Record<string, Price>>;
 }
 
 export interface Price {
-  /** Money, money a year, or (for `writtenOff`) seconds, as `unit` says. */
+  /** Money, money per year, or (for `writtenOff`) seconds, as `unit` specifies. */
   readonly amount: number;
   readonly unit: "money" | "money/year" | "seconds";
   readonly per: PricedPer;

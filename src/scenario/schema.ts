@@ -40,10 +40,10 @@ export const scenarioSchema = block({
   expect: z.array(expectation).optional().describe("Figures the program must reproduce: hasim verify."),
 }).describe("A question to hasim: a cluster, how it fails and is repaired, and what is asked of it.");
 
-/** What validation makes of a document: units resolved, defaults not yet filled. */
+/** A scenario as the schema returns it: units are resolved, but defaults are not yet filled in. */
 export type Written = z.output<typeof scenarioSchema>;
 
-/** The published JSON Schema (2020-12) of a scenario file, for editors and other tools. */
+/** Builds the published JSON Schema (2020-12) of a scenario file, for editors and other tools. */
 export function scenarioJsonSchema(): object {
   return {
     title: "hasim scenario",

@@ -6,19 +6,19 @@ const MOST_EXPECTATIONS = 100_000;
 const TOO_MANY =
   "has more than 100,000 expectations; divide them among several files, which hasim verify takes at once";
 
-/** What a text may hold more for each expectation in it. */
+/** The additional characters and tokens allowed for each expectation. */
 const EACH = { length: 320, tokens: 50 };
 
-/** Comments, which do not count, and the two keys that every expectation has. */
+/** Matches comments, which are skipped, and the two keys that every expectation has. */
 const KEYS = /^ *#.*|\b(?:(figure)|(value|equals|between))["']? ?:/gim;
 
-/** Characters from which on it takes a while to parse a text. */
+/** The length in characters above which parsing takes noticeable time. */
 const LONG = 20_000;
 
-/** The long text that was read last, while memory is to spare: a command asks for the same one several times. */
+/** Weakly caches the last long text parsed, because a command parses the same one several times. */
 let last: WeakRef<YamlText & { readonly text: string; readonly file: string }> | undefined;
 
-/** The YAML of a scenario, if it is not too large. */
+/** Parses a scenario's YAML, or rejects it if it is too large. */
 export function yamlOfScenario(text: string, file: string): YamlText {
   if (text.length < LONG) return readYaml(text, file);
   const known = last?.deref();
@@ -32,7 +32,7 @@ export function yamlOfScenario(text: string, file: string): YamlText {
   return read;
 }
 
-/** How many expectations a text has, told without parsing it, which takes seconds for very many. One of the keys may be misspelt. */
+/** Counts expectations without parsing, which takes seconds if there are very many. Tolerates one misspelled key. */
 function expectationsIn(text: string): number {
   if (!/\bexpect/i.test(text)) return 0;
   let [figures, values] = [0, 0];
@@ -44,7 +44,7 @@ function expectationsIn(text: string): number {
   return Math.max(figures, Math.min(values, MOST_EXPECTATIONS));
 }
 
-/** The same of the services of a stack, where each begins a line; others are counted once they are parsed. */
+/** Counts a stack's services without parsing, if each starts a line. Other layouts are counted after parsing. */
 function servicesIn(text: string): number {
   const stack = text.search(/^stack:/m);
   const first = stack < 0 ? null : /^( +)services: *\r?\n(?=(\1 +)\w)/m.exec(text.slice(stack));
@@ -58,7 +58,10 @@ function servicesIn(text: string): number {
   return count;
 }
 
-/** How much the text of a scenario may hold: programs write expectations by the thousand, and nothing else. */
+/**
+ * Returns the size limits of a scenario's text. They grow with the number of expectations, which programs generate by
+ * the thousand.
+ */
 function limitsWith(expectations: number): Limits {
   if (expectations === 0) return OF_A_SCENARIO;
   return {

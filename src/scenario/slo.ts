@@ -2,14 +2,14 @@ import { z } from "zod";
 import { availabilityShare, block, duration, quantity } from "../input/document/fields.js";
 import { parseWindow } from "../input/units/window.js";
 
-/** The window of an SLO that names none, in seconds. Sloth has the same default. */
+/** The default SLO window, in seconds. Sloth has the same default. */
 const DEFAULT_WINDOW = 30 * 86_400;
 
-/** A service level objective to assess. It adds figures to a result and takes no part in any verdict. */
+/** A service level objective to assess. It adds metrics to a result and does not affect any verdict. */
 export interface Slo {
-  /** The availability to reach in each window, as a share of one; undefined if only the other figures are wanted. */
+  /** The availability to reach in each window, as a fraction; undefined if only the other metrics are wanted. */
   readonly target: number | undefined;
-  /** Seconds. */
+  /** The length of the window in seconds. */
   readonly window: number;
   /** Outages longer than this many seconds are counted separately. */
   readonly longerThan: number | undefined;
@@ -22,7 +22,7 @@ const target = availabilityShare.transform((value, context): number => {
   return z.NEVER;
 });
 
-/** The `slo:` key of a scenario. */
+/** Schema of a scenario's `slo:` key. */
 export const sloSchema = z
   .union([
     target,

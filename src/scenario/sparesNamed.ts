@@ -3,12 +3,14 @@ import type { Finding, PathPart } from "../input/diagnostics/problem.js";
 import { alike } from "../input/document/keys.js";
 
 interface Named {
-  /** The design's own name. */
+  /** The architecture's registered name. */
   readonly architecture: string;
   readonly spares: number;
 }
 
-/** A design whose name tells its number of spares, as n+2 does; undefined for any other. */
+/**
+ * Parses an architecture name that includes the number of spares, such as n+2. Returns undefined for any other name.
+ */
 export function sparesIn(written: unknown): Named | undefined {
   for (const { name: architecture, namesWithSpares } of ARCHITECTURES) {
     const spares = namesWithSpares?.exec(alike(String(written)))?.[1];
@@ -22,7 +24,7 @@ interface Spared {
   readonly findings: readonly Finding[];
 }
 
-/** `architecture: n+2` is n+m with two spares; in each service of a stack too. */
+/** Expands `architecture: n+2` to n+m with two spares, including in each service of a stack. */
 export function withSparesNamed(data: unknown, path: readonly PathPart[] = []): Spared {
   if (typeof data !== "object" || data === null) return { data, findings: [] };
   const { architecture, service, stack } = data as Readonly<Record<string, unknown>>;

@@ -14,16 +14,19 @@ import { favorTail } from "../kernel/distributions/lognormal.js";
 import type { WrittenMode } from "./clusterFields.js";
 import type { Written } from "./schema.js";
 
-/** What the spec's defaults are drawn from besides the written scenario. */
+/** The sources of a cluster's defaults, apart from the raw scenario. */
 export interface Context {
   readonly defaults: Defaults;
-  /** What a node fails by when nothing is said. */
+  /** The failure modes of a node that specifies none. */
   readonly usualModes: readonly string[];
-  /** The repair contract's name; asked only when its repair time or crews are needed, so that it is not assumed in vain. */
+  /**
+   * Returns the repair contract's name. Called only when its repair time or crews are needed, so that an unused
+   * contract is not listed as an assumption.
+   */
   readonly contract: () => string;
 }
 
-/** The cluster a validated scenario describes, defaults filled. `nodes` is the total, however it was said. */
+/** Builds the cluster specification of a validated scenario, filling in defaults. `nodes` is the total node count. */
 export function specOf(written: Written, nodes: number, context: Context): ClusterSpec {
   const { defaults } = context;
   const takeoverFailed = () => written.takeoverFailed ?? defaults.word("takeoverFailed", "operations.takeoverFailed");
@@ -86,7 +89,7 @@ function modesOf(
 function modeOf(written: Written, name: string, mode: WrittenMode, context: Context): FailureModeSpec {
   const { defaults } = context;
   const preset = (field: string) => `failures.${name}.${field}`;
-  // A preset that records one fleet gives way as soon as the scenario describes its own failure rate or repairs.
+  // A preset measured on one fleet is dropped as soon as the scenario gives its own failure rate or repairs.
   const isReplaced =
     defaults.has(preset("customIfLifeGiven")) &&
     (mode.life ?? mode.every ?? written.repair ?? written.repairContract) !== undefined;
@@ -115,7 +118,7 @@ function modeOf(written: Written, name: string, mode: WrittenMode, context: Cont
 
 const disruptionOf = (word: unknown): DisruptionClass => DISRUPTION_CLASSES.find((of) => of === word) ?? "node";
 
-/** A mode flaps where it says so, or where its preset does. */
+/** Returns a failure mode's flapping behavior, if the mode or its preset specifies any. */
 function repeatsOf(written: WrittenMode["repeats"], preset: string, defaults: Defaults): FailureModeSpec["repeats"] {
   const from = defaults.has(`${preset}.probability`) ? preset : "failures.flapping.repeats";
   if (written === undefined && from !== preset) return undefined;
@@ -134,12 +137,15 @@ function partsOf(parts: WrittenMode["parts"], what: string, defaults: Defaults):
   return { count: parts.count, need, swap: lawOf(swap), ...(parts.nodeDown && { nodeDown: lawOf(parts.nodeDown) }) };
 }
 
-/** From a failure to its declaration, where a failure mode does not say. */
+/** Returns the detection time for failure modes that do not specify their own. */
 export function detectionOf(written: Written, defaults: Defaults): LawNotation {
   return written.detection ?? defaults.law("detection", "operations.detection");
 }
 
-/** What a scenario says of repairs is in its working hours, where it has some; a contract says itself whether it keeps them. */
+/**
+ * Repair times in a scenario count in its working hours, if it has any. A contract specifies whether it is limited to
+ * them.
+ */
 function repairOf(own: LawNotation | undefined, written: Written, { defaults, contract }: Context): RepairSpec {
   const said = own ?? written.repair;
   if (said !== undefined) return { repair: lawOf(said) };

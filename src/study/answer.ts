@@ -47,15 +47,16 @@ import { accountsOf } from "./work/accounts.js";
 import { checkpointCurve } from "./work/checkpoints/interrupted.js";
 import { atAnyHour, goesByHours } from "./work/serviceHours.js";
 
-/** A scenario, and the design that answers to it. */
+/** A scenario together with the design built from it: the input to an evaluation. */
 export interface Question {
   readonly scenario: Scenario;
   readonly design: Design;
 }
 
 /**
- * The design a scenario names, and the scenario with the laws of its platform in force; or what does not fit the design.
- * @throws RangeError for a name that is not in the registry.
+ * Builds the design that a scenario names and applies its platform's distributions to the scenario. Returns validation
+ * errors if the scenario does not fit the design.
+ * @throws RangeError if the architecture is not in the registry.
  */
 export function designOf(asked: Scenario): Question | { complaints: Complaint[] } {
   const architecture = architectureNamed(asked.architecture);
@@ -66,12 +67,12 @@ export function designOf(asked: Scenario): Question | { complaints: Complaint[] 
   return { scenario, design: designNamed(architecture.name, scenario.spec) };
 }
 
-/** Everything `run` and `solve` say about a design. */
+/** Evaluates a design, returning everything that `run` and `solve` report. */
 export function answer(scenario: Scenario, design: Design, ask: Ask): Result {
   return answerBy(choiceOf(scenario, design, ask), scenario, design, ask);
 }
 
-/** How the answer is to be found: as asked, or as the rule says. */
+/** Returns the solution method: the one requested, or the one that `chooseSolverMethod` selects. */
 export function choiceOf(scenario: Scenario, { model }: Design, ask: Ask): Choice {
   switch (ask.method) {
     case "exact":
@@ -84,20 +85,20 @@ export function choiceOf(scenario: Scenario, { model }: Design, ask: Ask): Choic
   }
 }
 
-/** The share of the time allowed that goes into how to go about it. */
+/** The share of the time limit spent on choosing a method. */
 const TO_CHOOSE = 0.3;
 
 const AS_ASKED = "as asked";
 /**
- * The share of the work that goes into what stands beside the answer:
- * of an exact one single outages, of an accelerated one the work done.
+ * The share of the event budget for a supplementary simulation: of single outages next to an exact solution, or of the
+ * workload next to a rare-event simulation.
  */
 const BESIDE = 0.1;
-/** Of the time allowed. */
+/** The share of the time limit that a rare-event simulation may use. */
 const MOST_OF_IT = 0.75;
 const withShare = (ask: Ask): Ask => ({ ...ask, maxEvents: ask.maxEvents * BESIDE });
 
-/** The answer found in a way that has been chosen. */
+/** Evaluates a design with a method that has already been chosen. */
 export function answerBy(choice: Choice, scenario: Scenario, design: Design, ask: Ask): Result {
   const { model } = design;
   const { sampling, why } = choice;
@@ -120,7 +121,7 @@ export function answerBy(choice: Choice, scenario: Scenario, design: Design, ask
     return answerFrom(choice, sampleOf(scenario, design, less, begun), scenario, design, ask);
   }
   const run = choice.run ?? new AcceleratedRun(model, observationOf(scenario), scenario.seed, ask.effort);
-  // What is left is for an ordinary simulation, where this one cannot be trusted.
+  // Leave time for plain Monte Carlo in case the rare-event estimate cannot be trusted.
   const sample = run.until(withPart(less, MOST_OF_IT), ask.progress);
   const doubts = "refused" in sample ? [sample.refused] : sample.doubts;
   if ("refused" in sample || doubts.length > 0) return fallBack(doubts, choice, scenario, design, ask);
@@ -132,8 +133,8 @@ export function answerBy(choice: Choice, scenario: Scenario, design: Design, ask
 }
 
 /**
- * An account of the work, and what is paid by the month, need ordinary replications: what an accelerated one draws more often, no work goes
- * through and no month is made of.
+ * Estimates workload metrics and monthly SLA credits by plain Monte Carlo. The branches of a rare-event simulation
+ * carry no workload and do not form months.
  */
 function beside(scenario: Scenario, design: Design, ask: Ask): Pick<Figures, "work" | "credits"> {
   const accounts = accountsOf(scenario, design);
@@ -153,7 +154,7 @@ function solve(scenario: Scenario, { model }: Design, options: ExactOptions = {}
   return exactFigures(cluster.model, scenario.horizon, { ...options, inSeries: listModeledOutages(scenario) });
 }
 
-/** What no chain of this size tells. */
+/** Returns notes on what the Markov solution cannot provide. */
 function unsolved({ downtimeCost, slaCredit, environment }: Scenario, { yearlyDowntime }: Figures): string[] {
   const costs = [
     ...(downtimeCost?.later ? ["what long ones cost"] : []),
@@ -169,7 +170,7 @@ function unsolved({ downtimeCost, slaCredit, environment }: Scenario, { yearlyDo
 
 const UNSEEN = "no outage was met; the exact reading (solve) has figures, with exponential laws in the place of others";
 
-/** The ordinary simulation in place of an accelerated one that cannot be trusted. */
+/** Falls back to plain Monte Carlo when the rare-event simulation cannot be trusted. */
 function fallBack(doubts: readonly string[], choice: Choice, scenario: Scenario, design: Design, ask: Ask): Result {
   const result = answerBy(
     { ...choice, method: choice.method === "exact" ? "exact" : "crude", sampling: "crude" },
@@ -182,7 +183,7 @@ function fallBack(doubts: readonly string[], choice: Choice, scenario: Scenario,
   return { ...result, notes, choice: { ...result.choice, why, fellBack: true } };
 }
 
-/** What ordinary replications say of a design. */
+/** Builds the result of a design from plain Monte Carlo replications. */
 export function answerFrom(choice: Choice, sample: Sample, scenario: Scenario, design: Design, ask: Ask): Result {
   const { model } = design;
   const mttf =
@@ -196,7 +197,7 @@ export function answerFrom(choice: Choice, sample: Sample, scenario: Scenario, d
   return resultOf(scenario, design, completed(choice, figures, scenario, design, ask), how, ask);
 }
 
-/** Where the chain is to be solved, its figures stand before the sampled ones. */
+/** If the method is exact, solves the chain and lets its metrics take precedence over the sampled ones. */
 function completed(choice: Choice, sampled: Figures, scenario: Scenario, design: Design, ask: Ask): Figures {
   if (choice.method !== "exact") return sampled;
   const exact = solve(scenario, design, ask.exact);
@@ -204,20 +205,23 @@ function completed(choice: Choice, sampled: Figures, scenario: Scenario, design:
   return { ...besideSample(exact, sampled), notes: [...exact.notes, `single outages are simulated${how}`] };
 }
 
-/** The replications of a design; some may have been begun, without an account of the work. */
+/**
+ * Simulates replications of a design. It continues from `started` unless workload accounts are needed, which those
+ * replications lack.
+ */
 export function sampleOf(scenario: Scenario, design: Design, ask: Ask, begun?: Replications): Sample {
   const observation = accountedFor(scenario, design);
   const first = observation.accounts ? undefined : begun;
   return replicate(design.model, observation, { seed: scenario.seed, ...ask }, ask.progress, first);
 }
 
-/** The same with an account of the work, where more is asked of it than to be served. */
+/** Builds a scenario's observation, including workload accounts if the scenario has a workload to track. */
 export function accountedFor(scenario: Scenario, design: Design): Observation {
   const accounts = accountsOf(scenario, design);
   return accounts.length === 0 ? observationOf(scenario) : { ...observationOf(scenario), accounts };
 }
 
-/** What a replication of a scenario is to see. */
+/** Builds the specification of what each replication of a scenario records. */
 export function observationOf(scenario: Scenario): Observation {
   const { spec, objectives } = scenario;
   return {
@@ -287,7 +291,10 @@ function resultOf(scenario: Scenario, design: Design, figures: Figures, choice: 
   };
 }
 
-/** Judges the RTO and the RPO: on these figures, or on those of the cluster alone if the objectives do not cover the environment. */
+/**
+ * Judges the RTO and the RPO on these metrics, or on those of the cluster alone if the objectives do not cover the
+ * environment.
+ */
 function judgeRecovery(scenario: Scenario, design: Design, figures: Figures, ask: Ask): Pick<Result, "rto" | "rpo"> {
   if (judgesClusterAlone(scenario)) {
     const alone = removeEnvironment(scenario);
@@ -313,17 +320,17 @@ function warnOfSlowRerouting({ objectives }: Scenario, { model }: Design): Resul
   }));
 }
 
-/** Of a backup, what only a server that is rebuilt from it takes. */
+/** The backup defaults that are used only when a server is rebuilt from its backup. */
 const REBUILD = ["backup.declare", "backup.provision", "backup.restore"];
 
-/** The defaults that this design makes use of. */
+/** Lists the defaults that this design actually uses. */
 export function assumptionsOf(scenario: Scenario, { recoveryPoint, model }: Design): Scenario["assumptions"] {
   const { assumptions, spec } = scenario;
   const hasSpares = model.services.marked && spec.nodes > model.services.count;
   const unused = recoveryPoint === "backup" ? ["takeover", "coverage", "manualRecovery"] : [];
   if (recoveryPoint !== "backup") unused.push(...(restoresBackup(scenario, { recoveryPoint }) ? REBUILD : ["backup"]));
   if (!hasSpares) unused.push("standby");
-  // Members that vote hear one another all the time.
+  // Voting members monitor one another continuously, so they have no latent failures.
   if (recoveryPoint === "replicas") unused.push("standby.latent");
   if (promotes(spec) === 1) unused.push("manualRecovery");
   if (unused.includes("manualRecovery") || spec.nodes === 1) unused.push("takeoverFailed");

@@ -11,15 +11,15 @@ import { BAD_YEAR, estimateLostWork, estimatePaidShare, expectedShortfall, outag
 import { countSafeguardItems } from "./safeguardItems.js";
 
 const TERABYTE = 1e12;
-/** Data kept on backup storage when nobody says how much, in terabytes. */
+/** The default amount of data on backup storage, in terabytes. */
 const TERABYTES = 1;
 
 type Line = Cost["lines"][number];
 
 /**
- * Money a year: what the design buys, and what its outages cost. The cost of downtime is that of all services being
- * down; one of five down costs a fifth of it. `total95` is a year of which one in twenty is worse, `shortfall95` the
- * mean of those worse ones.
+ * Computes the annual cost of a design's infrastructure and outages. The downtime rate applies when all services are
+ * down; one of five costs a fifth. `total95` is the 95th percentile of a year's cost, and `shortfall95` the mean of the
+ * worse years (expected shortfall).
  */
 export function costOf(scenario: Scenario, design: Bought, figures: Figures, level: number): Cost {
   const lines = infrastructureLines(scenario, design);
@@ -43,21 +43,21 @@ export function costOf(scenario: Scenario, design: Bought, figures: Figures, lev
   };
 }
 
-/** Something a design takes: so many of it at this price. */
+/** Something that a design must buy, with its quantity and price. */
 export interface Item {
   readonly name: string;
   readonly quantity: number;
   readonly price: Price;
-  /** Seconds after which it is bought again; absent: it is paid for as it runs. */
+  /** Seconds until it must be replaced; absent for a recurring cost. */
   readonly lasts?: number | undefined;
-  /** Does it cost more where a machine does? */
+  /** True if its price scales with the price of a machine. */
   readonly risesWithMachine: boolean;
 }
 
-/** What of a design says what it costs. */
+/** The fields of a design that determine its cost. */
 type Bought = Pick<Design, "buys" | "recoveryPoint">;
 
-/** Does something in the model end with a restore from a backup, whoever else has the data? */
+/** Checks whether any failure in the model ends with a restore from backup, regardless of other copies of the data. */
 export function restoresBackup({ spec, state }: Scenario, { recoveryPoint }: Pick<Design, "recoveryPoint">): boolean {
   if (spec.corruption !== undefined) return true;
   if (state !== "stateful") return false;
@@ -66,7 +66,7 @@ export function restoresBackup({ spec, state }: Scenario, { recoveryPoint }: Pic
   return spec.storage !== undefined || isDestroyed === true;
 }
 
-/** All that a design takes whether anything fails or not. */
+/** Lists everything that a design must pay for whether or not anything fails. */
 export function itemsOf(scenario: Scenario, design: Bought): Item[] {
   const { prices, spec, contract, needs, state, staffHours = 0 } = scenario;
   const { buys } = design;
@@ -108,33 +108,33 @@ export function itemsOf(scenario: Scenario, design: Bought): Item[] {
   return found.filter(({ quantity, price }) => quantity * price.amount > 0);
 }
 
-/** Places between which one rents a line. */
+/** The kinds of failure domain that need a leased WAN link between them. */
 const APART: readonly DomainKind[] = ["region", "zone", "site"];
 
 const placesApart = ({ sites = [] }: Scenario["spec"]): number =>
   sitesWithNodes(sites).filter(({ kind }) => APART.includes(kind)).length;
 
 /**
- * Does something fail over between two places by itself, and nothing is said of who decides when they do not hear each other? Then a vote
- * at a third one is taken for granted: without it each would take a cut line for the loss of the other.
+ * Checks whether a design fails over automatically between two sites without specifying who decides in a partition. A
+ * witness at a third site is then assumed; without it, each site would mistake a cut link for the loss of the other.
  */
 export function takesVote({ spec, architecture, state }: Scenario): boolean {
   const isDecided = spec.quorum ?? spec.fencing ?? spec.network;
   return state === "stateful" && !isDecided && placesApart(spec) === 2 && !!designsFor(architecture).design.failsOver;
 }
 
-/** Places of a kind to which everything is sent that is written in the first one. */
+/** Counts the failure domains of a kind that receive a copy of everything written in the first one. */
 const copiesBeyond = (wanted: DomainKind, { sites = [] }: Scenario["spec"]): number =>
   Math.max(0, sitesWithNodes(sites).filter(({ kind }) => kind === wanted).length - 1);
 
-/** What a node is in a price list: a server that one buys, or an instance that one rents. */
+/** Returns the price list's item for a node: a purchased server or a rented instance. */
 export const machineOf = ({ items }: Scenario["prices"]): "server" | "instance" =>
   items.server ? "server" : "instance";
 
-/** Money a year for an item; what lasts is written off over its life. */
+/** Returns an item's annual cost, depreciating a purchase over its lifetime. */
 const perYear = ({ quantity, price, lasts = YEAR }: Item): number => (price.amount * quantity) / (lasts / YEAR);
 
-/** What is paid every year whether anything fails or not, line by line. */
+/** Lists the annual costs that are paid whether or not anything fails. */
 export function infrastructureLines(scenario: Scenario, design: Bought): Line[] {
   return itemsOf(scenario, design).map((item) => ({
     what: item.quantity === 1 ? item.name : `${item.quantity} × ${item.name}`,
@@ -144,7 +144,10 @@ export function infrastructureLines(scenario: Scenario, design: Bought): Line[] 
   }));
 }
 
-/** Money a year that any further node costs: its machine, power, rack space and repair contract. Licenses and staff come on top. */
+/**
+ * Returns the annual cost of one more node: its machine, power, rack space and repair contract. Licenses and staff are
+ * not included.
+ */
 export function priceNode(scenario: Scenario): number {
   const buys = { clusteredNodes: 0, servingNodes: 0, loadBalancers: 0, dataCopies: 0, backup: false, staffHours: 0 };
   const total = (nodes: number): number =>
@@ -152,6 +155,6 @@ export function priceNode(scenario: Scenario): number {
   return total(scenario.spec.nodes + 1) - total(scenario.spec.nodes);
 }
 
-/** How much of that goes up and down with the price of a machine: twice the price, and as much is paid once more. Money a year. */
+/** Returns the part of the annual infrastructure cost that is proportional to the price of a machine. */
 export const paidForMachines = (scenario: Scenario, design: Bought): number =>
   itemsOf(scenario, design).reduce((sum, item) => sum + (item.risesWithMachine ? perYear(item) : 0), 0);

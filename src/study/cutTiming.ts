@@ -33,7 +33,7 @@ export interface NetworkFault {
   readonly duration?: Law | undefined;
 }
 
-/** The faults of a scenario's `network:` section. */
+/** Lists the faults of a scenario's `network:` section. */
 export function listNetworkFaults({ network }: ClusterSpec): NetworkFault[] {
   if (!network) return [];
   const { links, partitions = [], switch: switches, nic } = network;
@@ -51,8 +51,8 @@ const outcomesOnce = new BoundedCache<SampledOutcome[] | undefined>();
 const resumptionOnce = new BoundedCache<PartitionHandling["resumption"]>();
 
 /**
- * Samples how long a platform takes over these network faults, from the incident models that its drills use.
- * @param faults at least one.
+ * Samples how long a platform takes to handle these network faults, using the incident models of its drills.
+ * @param faults must not be empty.
  */
 export function sampleCutTiming(
   { spec, objectives }: Scenario,

@@ -14,45 +14,53 @@ import { type Ask, isOver } from "./method/ask.js";
 import { fewestStates, isWide } from "./method/wide.js";
 
 /**
- * Chains up to this size are solved, which takes no time: states, times the
- * cells of a world. Of larger ones there would be a dozen to go through.
+ * The largest chain to solve, as states times cells per world. These solve instantly; larger ones would be slow, since
+ * a dozen are needed.
  */
 const MOST_CELLS = 20_000;
-/** A short run is enough: presets are uncertain by factors, not by per cents. */
+/**
+ * The relative precision of each run. A short run is enough, because presets are uncertain by factors, not by percent.
+ */
 const PRECISE = 0.15;
 const LEVEL = 0.9;
-/** What an ordinary one of them tells where outages are frequent. */
+/** The relative precision that a short plain simulation reaches when outages are frequent. */
 const ROUGHLY = 0.5;
-/** Activities that a fault comes to, about. */
+/** The approximate number of activities that one fault causes. */
 const EACH_FAULT = 3;
 
-/** A default, and the question with that one at the unfavourable end of its range. */
+/** A default, and the query with that default at the unfavorable end of its range. */
 interface Worse {
   readonly what: string;
   readonly value: string;
   readonly worst: string;
-  /** Made when it is needed: with thousands of nodes a dozen models are much to hold. */
+  /** Builds the query on demand: with thousands of nodes, a dozen models take a lot of memory. */
   readonly contender: Made;
 }
 
 type Made = () => Question;
 
-/** A question as it is, with every preset that was used at the favourable end of its range and at the other, and with one at a time. */
+/**
+ * A query with its variations: all presets used at their favorable end, all at their unfavorable end, and one
+ * unfavorable at a time.
+ */
 export interface Varied {
   readonly asked: Question;
-  /** Null where it leans on no preset whose range is known. */
+  /** Null if the query uses no preset with a known range. */
   readonly ends: { readonly good: Question; readonly bad: Question } | null;
   readonly worse: readonly Worse[];
 }
 
-/** Activities for which each is looked at: of an ordinary simulation, and of an accelerated one, of which each tells more. */
+/** The number of activities to simulate per variation. Each is more informative in a rare-event simulation. */
 const LOOK = { ordinary: 16_000, accelerated: 8_000 } as const;
-/** Replications of an accelerated one after which it is seen whether that was enough; after the first, whether all is ever well. */
+/**
+ * The replication counts at which a rare-event simulation checks its budget. At the first, it checks whether the
+ * cluster is ever fully healthy.
+ */
 const LOOKS = [2, 5, 10, 20, 40] as const;
-/** A default that moves the downtime by less than this hardly matters. */
+/** A default that changes the downtime by less than this factor is not reported. */
 const SLIGHT = 1.05;
 
-/** What was found of one: its unavailability, and what that is at least, as far as chance goes. */
+/** The estimated unavailability of one variation, with its lower confidence bound. */
 interface Seen {
   readonly down: number;
   readonly atLeast: number;
@@ -62,18 +70,22 @@ const sure = (down: number): Seen => ({ down, atLeast: down });
 const NONE = sure(0);
 
 /**
- * What the presets leave open of an answer. First the unavailability per service that was found, times the factors by which it falls
- * and rises when all presets are at one end of their ranges or at the other: no confidence interval, as that is unlikely; null where
- * nothing was found that could be multiplied, or where the ends are the same. Then the defaults that move the downtime most when
- * each alone is at its unfavourable end: enough to tell which to look up first. All are measured alike: solved, other laws replaced
- * by exponential ones, where the chains are small, else simulated in short runs on the same storms, as the answer was.
+ * Analyzes how the uncertainty of the presets affects a result.
+ * The range is the reported unavailability per service, scaled by the factors by which it changes when all presets are
+ * at one end of their ranges or the other. That is unlikely, so it is not a confidence interval. It is null if there is
+ * no estimate to scale or both ends are equal.
+ * A one-at-a-time sensitivity analysis then finds the defaults that raise downtime most, to show which to look up
+ * first.
+ * All variations use one method: a Markov solution with exponential approximations if the chains are small, otherwise
+ * short simulations of the result's kind with common random numbers.
  */
 export function inputUncertainty(
   { asked, ends, worse }: Varied,
   { method, perService, notes }: Pick<Result, "method" | "perService" | "notes">,
   given: Ask,
 ): Pick<Result, "inputUncertainty" | "defaultsThatMatter" | "notes"> {
-  // Of all but the widest models it takes a second or two, and a run that is replayed without a limit says the same.
+  // Ignore the time limit except for the widest models: this takes a second or two, and a replay without a limit must
+  // give the same result.
   const ask = isWide(asked.design.model) ? given : { ...given, goOn: undefined, left: undefined };
   if (ends === null) return { inputUncertainty: null, defaultsThatMatter: [], notes };
   const all: readonly Made[] = [
@@ -98,13 +110,13 @@ export function inputUncertainty(
 const untold = (looked: number, of: number): string =>
   `the time was over before all presets were varied: ${looked} of ${of} were, one at a time (allow more --max-time)`;
 
-/** What comes of each, as far as there is time. */
+/** Maps over items until the time limit is reached. */
 function inTime<One, Found>(all: readonly One[], ask: Ask, find: (one: One) => Found): Found[] {
   const found: Found[] = [];
   for (const one of all) {
     if (isOver(ask)) break;
     const next = find(one);
-    // What the time ended in says less than it seems to.
+    // Discard a result that the time limit cut short.
     if (isOver(ask)) break;
     found.push(next);
   }
@@ -126,7 +138,7 @@ function thoseThatMatter(worse: readonly Worse[], now: number, then: readonly Se
     .sort((a, b) => b.factor - a.factor);
 }
 
-/** Null where one of the chains would be too large. */
+/** Solves the chain of every variation; null if any is too large. */
 function solved(contenders: readonly Made[], ask: Ask): Seen[] | null {
   const found: Seen[] = [];
   for (const one of contenders) {
@@ -145,8 +157,8 @@ function solvedOne({ design: { model } }: Question): number | null {
 }
 
 /**
- * On the same storms each, which makes up for how few there are. Where two replications are more than the work allowed, a single one
- * as long as that: to start so many nodes is work as well.
+ * Estimates unavailability with a short plain simulation; common random numbers make up for the few replications. If
+ * two replications would exceed the budget, it runs a single one of that length, since starting many nodes is work too.
  */
 function ordinarily({ scenario, design }: Question, ask: Ask): Seen {
   const allowed = LOOK.ordinary / (EACH_FAULT * faultsPerSecond(scenario.spec));
@@ -154,7 +166,7 @@ function ordinarily({ scenario, design }: Question, ask: Ask): Seen {
   const replications = 2 * horizon > allowed ? 1 : "auto";
   const asked = {
     ...ask,
-    // Several are short, and are the same whatever time is left.
+    // Several replications are short, and must not depend on the time left.
     ...(replications === 1 ? {} : { left: undefined, goOn: undefined }),
     length: undefined,
     precision: PRECISE,
@@ -166,7 +178,7 @@ function ordinarily({ scenario, design }: Question, ask: Ask): Seen {
   return sure(meanDown(sampleOf({ ...scenario, horizon }, design, asked)).mean ?? 0);
 }
 
-/** Of all nodes by themselves: where there are many, or they fail often, less time is enough. */
+/** Returns the total rate of independent node faults. The higher it is, the less simulated time is needed. */
 const faultsPerSecond = ({ classes }: ClusterSpec): number =>
   classes.reduce((sum, { count, modes }) => sum + count * perSecond(modes), 0);
 
@@ -174,8 +186,8 @@ const perSecond = (modes: ClusterSpec["classes"][number]["modes"]): number =>
   modes.reduce((sum, { life, parts }) => sum + parts.count / life.mean, 0);
 
 /**
- * Outages so rare that they are drawn more often, which the same storms do not do alike. The pilot of what was asked serves all, as
- * they are much like it. An ordinary simulation says more of one that is so bad that all is seldom well.
+ * Estimates each variation by rare-event simulation, where common random numbers do not apply. The baseline's pilot
+ * serves all, since they are similar. A variation that is rarely fully healthy uses plain Monte Carlo instead.
  */
 function acceleratedAlike(asked: Question, all: readonly Made[], ask: Ask): Seen[] {
   const begin = ({ scenario, design }: Question, pilot?: Pilot) =>
@@ -197,7 +209,7 @@ function acceleratedAlike(asked: Question, all: readonly Made[], ask: Ask): Seen
   });
 }
 
-/** All is so seldom well that an ordinary simulation says as much with less work. */
+/** Checks whether the cluster is so rarely fully healthy that plain Monte Carlo is as precise with less work. */
 const isFrequent = (sample: AcceleratedSample): boolean =>
   sample.events > LOOK.accelerated && crudeEvents(sample, sample.eventsPerSecond, ROUGHLY) < LOOK.ordinary;
 

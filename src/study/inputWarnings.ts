@@ -3,10 +3,10 @@ import { said } from "../input/format/said.js";
 import type { RpoResult, RtoResult } from "../objectives/results.js";
 import type { Scenario } from "../scenario/scenario.js";
 
-/** The code of warnings about values and names that have two meanings. */
+/** The warning code for values and names that have two meanings. */
 export const AMBIGUOUS_INPUT = "ambiguous-input";
 
-/** A scenario's input warnings as those of a result, each with the path of its field. */
+/** Converts a scenario's input warnings to result warnings, each prefixed with the path of its field. */
 export const listInputWarnings = ({ inputWarnings = [] }: Scenario): Warning[] =>
   inputWarnings.map(({ path, message }) => ({ code: AMBIGUOUS_INPUT, text: `${path}: ${message}` }));
 

@@ -7,7 +7,7 @@ import { classesIn } from "../objectives/verdict.js";
 import type { Scenario } from "../scenario/scenario.js";
 import { checkpointAge } from "./work/checkpoints/interrupted.js";
 
-/** How often a design loses data, and of a job how much. */
+/** Collects how often a design loses data and, for a job, how much. */
 const losingOf = (
   { spec }: Pick<Scenario, "spec">,
   { model }: Design,
@@ -19,7 +19,7 @@ const losingOf = (
   interrupted: checkpointAge(spec.checkpoints, model),
 });
 
-/** The recovery point of a design of which the figures are known. */
+/** Evaluates the recovery point (RPO) of a design from its metrics. */
 export const rpoOf = (scenario: Scenario, design: Design, figures: Figures, onlyVerdict = false): RpoResult | null =>
   rpoResult(
     { ...scenario, onlyVerdict },

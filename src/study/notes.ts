@@ -12,14 +12,14 @@ import { serviceHoursOf } from "../objectives/availability.js";
 import type { Scenario } from "../scenario/scenario.js";
 import { goesByHours } from "./work/serviceHours.js";
 
-/** What is lost with a node, by who else has the data. */
+/** Notes on the data that a node failure loses, by where else the data is kept. */
 const WITH_A_NODE: Readonly<Partial<Record<Design["recoveryPoint"], string>>> = {
   shared: "recovery point: the data is assumed to be on storage that all nodes reach, so a node failure loses none",
   replicas: "recovery point: another member has every write that counts, so a node failure loses none",
   copy: "recovery point: each takeover loses what the copy that takes over lags behind",
 };
 
-/** Remarks on an answer: what its figures rest on, beside the defaults. */
+/** Lists notes on a result: the modeling assumptions behind its metrics, other than defaults. */
 export function notesOf(scenario: Scenario, { recoveryPoint, model }: Design, figures: Figures): string[] {
   const { state, spec, platform } = scenario;
   return said(
@@ -42,7 +42,7 @@ export function notesOf(scenario: Scenario, { recoveryPoint, model }: Design, fi
   );
 }
 
-/** Says when downtime is taken to cost more, and what is priced like downtime. */
+/** Returns notes on when downtime is priced higher, and on what else is priced like downtime. */
 export function explainPricing({ downtimeCost, spec }: Scenario, model: Design["model"], { work }: Figures): string[] {
   const isHourly = model.levels.includes(PRICED_DOWN);
   return said(
@@ -60,7 +60,7 @@ export function explainPricing({ downtimeCost, spec }: Scenario, model: Design["
   );
 }
 
-/** What of the hours in which a service has to be up is in its figures. */
+/** Returns notes on how the metrics account for service hours. */
 function inServiceHours(scenario: Scenario): string[] {
   const { objectives, spec } = scenario;
   if (!serviceHoursOf(objectives)) return [];
@@ -73,18 +73,19 @@ function inServiceHours(scenario: Scenario): string[] {
   );
 }
 
-/** The design that goes on after such a loss. */
+/** The architectures that rebuild a server after losing its disk. */
 const REBUILT = designsThat(({ strategy }) => strategy === "dr").join(", ");
 
-/** What a lost disk means where the only server is repaired and goes on. */
+/** Explains what a lost disk means for a single server that is repaired and resumes. */
 const alone = ({ backup }: Scenario["spec"]): string =>
   backup.isKept
     ? `recovery point: the last backup; how many failures take the disk along is not known, at most those that somebody has to mend, and a restore after these is not in the downtime (architecture: ${REBUILT})`
     : "recovery point: there is no copy of the data; a lost disk is lost data";
 
-/** What the hours of a demand do to the figures. */
+/** Returns notes on how a demand pattern affects the metrics. */
 function byTheHour({ spec, architecture, downtimeCost }: Scenario, { method }: Figures): string[] {
-  // Where nodes rest while the service is down, another site takes over then, or work waits for its hour, what is away depends on it.
+  // The result is not exact if failures depend on the hour: when nodes stop failing during an outage, another site
+  // takes over, or maintenance waits for quiet hours.
   const waits = spec.maintenance?.some(({ inQuietHours }) => inQuietHours);
   const isExact =
     method === "exact" && spec.survivorsFailWhileDown && !spansSites(designsFor(architecture).design) && !waits;
@@ -97,7 +98,7 @@ function byTheHour({ spec, architecture, downtimeCost }: Scenario, { method }: F
   );
 }
 
-/** What becomes of the requests that a service gets. */
+/** Describes how the model serves a service's requests. */
 function servedHow({ requests, stream, pattern }: Scenario["spec"]): string {
   if (requests) {
     const counted = requests.p99 === undefined ? "are not in it" : "only count as above what is asked";
@@ -107,7 +108,7 @@ function servedHow({ requests, stream, pattern }: Scenario["spec"]): string {
   return "capacity counts as served evenly; nothing queues";
 }
 
-/** What has a figure in every answer, and none in this one. */
+/** Returns a note on metrics that every result has but this model does not cover. */
 function unmodelled({ levels, plans }: Design["model"]): string[] {
   const missing = [...(plans ? [] : ["planned downtime"]), ...(levels.includes("twoWriters") ? [] : ["split-brain"])];
   if (missing.length === 0) return [];
@@ -115,7 +116,7 @@ function unmodelled({ levels, plans }: Design["model"]): string[] {
   return [`${missing.join(" and ")} are not modelled: their figures are unknown, not zero`];
 }
 
-/** What a service with data waits for before it serves again, step by step: "of 95 s: 30 s start, 20 s attach, 45 s replay". */
+/** Explains the steps before a stateful service serves again: "of 95 s: 30 s start, 20 s attach, 45 s replay". */
 function untilServingNote({ spec: { volume, takeover, nodes }, platform }: Scenario): string[] {
   if (!volume) return [];
   const steps = Object.entries({ ...(platform ? {} : { start: takeover.law }), ...volume }).filter(

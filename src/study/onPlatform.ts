@@ -16,26 +16,28 @@ import { buildModels, listNetworkFaults } from "./cutTiming.js";
 import { decideNetworkFaults, findNodeQuorum } from "./platformNetwork.js";
 import { withStalls } from "./stalls.js";
 
-/** What the platform makes of one failure mode, and what there is to say about it. */
+/** A failure mode as the platform changes it, with a note that explains the change. */
 interface Replaced {
   readonly mode: FailureModeSpec;
-  /** Of its own laws: those that are the platform's now. */
+  /** The fields of the mode that the platform now determines. */
   readonly fields: readonly ("detection" | "repair" | "crew" | "recovery")[];
   readonly note: string;
 }
 
-/** Failure modes of which the same is said. */
+/** Merges the failure modes that have the same note into one line. */
 function gathered(all: readonly Replaced[]): string[] {
   const modes = (said: string) => all.filter(({ note }) => note === said).map(({ mode }) => mode.name);
   return [...new Set(all.map(({ note }) => note))].map((said) => `${[...new Set(modes(said))].join(", ")}: ${said}`);
 }
 
-/** The scenario as whatever detects and takes over meets its failures and its stalls. */
+/**
+ * Applies the platform's detection and failover to a scenario's failure modes, and adds its stalls as failure modes.
+ */
 export const onPlatform = (scenario: Scenario): Scenario => withStalls(withItsLaws(scenario));
 
 /**
- * The scenario with the laws of its platform in the place of its own: for each failure mode how soon it is declared and
- * then taken over, distilled from the platform's protocol. What the platform cannot say stays, and the notes name it.
+ * Replaces each failure mode's detection and failover times with distributions distilled from the platform's protocol.
+ * Whatever the platform does not model is kept and listed in the notes.
  */
 function withItsLaws(scenario: Scenario): Scenario {
   const { platform, spec } = scenario;
@@ -72,13 +74,16 @@ function withItsLaws(scenario: Scenario): Scenario {
   };
 }
 
-/** What is said for all failures, where the platform does not know better of each. */
+/** Marks the general `detection` as unused if the platform replaces it in every failure mode. */
 const stillHeard = ({ general }: Scenario, all: readonly Replaced[]): Scenario["general"] =>
   general.detection && all.every(({ fields }) => fields.includes("detection"))
     ? { ...general, detection: false }
     : general;
 
-/** A mode as the platform in force detects and takes over such a fault; as it is, where that knows no such fault. */
+/**
+ * Returns a failure mode with the platform's detection and failover for a fault; unchanged if the platform does not
+ * model that fault.
+ */
 export function platformMode(scenario: Scenario, mode: FailureModeSpec, fault: FaultKind): FailureModeSpec {
   const { platform, spec, objectives } = scenario;
   if (platform === undefined || spec.nodes < 2 || !platformNamed(platform.name).faults.includes(fault)) return mode;
@@ -86,22 +91,25 @@ export function platformMode(scenario: Scenario, mode: FailureModeSpec, fault: F
   return typeof laws === "string" ? { ...mode, detection: NEVER } : takenOver(mode, laws, spec);
 }
 
-/** The mode with a failover of the platform. */
+/** Returns the failure mode with the platform's failover as its recovery. */
 const takenOver = (mode: FailureModeSpec, laws: Distilled, spec: ClusterSpec): FailureModeSpec => ({
   ...mode,
   ...met(laws, spec),
   recovery: "failover",
 });
 
-/** Detection and takeover; where the platform ends none by itself a person does, as in a takeover that did not work. */
+/**
+ * Returns the detection and failover of a fault. If the platform never recovers by itself an operator does, as after a
+ * failed failover.
+ */
 function met({ detection, classes }: Distilled, { takeover }: ClusterSpec): Met {
   const byPerson = [{ share: 1, detection, recovery: takeover.manual }];
   return { detection, incidents: classes.length > 0 ? classes : byPerson };
 }
 
 /**
- * Whatever else takes a node is to the platform a host that is lost, or one that is stopped in good order. Who stops it knows at
- * once, so that all of such an incident is the takeover.
+ * Builds the platform's response to any other loss of a node: a lost host or a graceful shutdown. A shutdown is known
+ * at once, so the whole incident counts as failover.
  */
 function byPlatform({ spec, objectives }: Scenario, platform: PlatformInForce): ByPlatform {
   const protocol = platformNamed(platform.name);
@@ -121,18 +129,18 @@ function byPlatform({ spec, objectives }: Scenario, platform: PlatformInForce): 
   };
 }
 
-/** Does it move what runs on a node that is stopped in good order? */
+/** Checks whether a platform moves the workload off a node that is shut down gracefully. */
 const movesOnStop = ({ faults, inPlace = [] }: Protocol<object>): boolean =>
   faults.includes("stop") && !inPlace.includes("stop");
 
-/** How long what waited for a node takes to start on one. */
+/** Returns the time that work waiting for a node takes to start on one. */
 function startOf({ spec, objectives }: Scenario, platform: PlatformInForce): Law {
   const { startsAsAfter: fault } = platformNamed(platform.name);
   const started = fault ? classesOf(platform, fault, objectives.rtoAt) : [];
   return started.length > 0 ? recoveryOf(started) : spec.takeover.law;
 }
 
-/** The incidents that a platform ends by itself. */
+/** Lists the classes of incident from which a platform recovers by itself. */
 function classesOf(platform: PlatformInForce, fault: FaultKind, at: RtoAt): readonly IncidentClass[] {
   const laws = distilled(platform, fault, at);
   return typeof laws === "string" ? [] : laws.classes;
@@ -212,13 +220,18 @@ function replaced(scenario: Scenario, platform: PlatformInForce, mode: FailureMo
   };
 }
 
-/** A lost host that is back where it was is a new machine: such a platform launches one after any fault. */
+/**
+ * Checks whether a platform launches a new machine after any fault, as it does if it recovers a lost host "in place".
+ */
 const launchesNodes = ({ inPlace = [] }: Protocol<object>): boolean => inPlace.includes("hostLoss");
 
-/** The law of recovery in whatever class: a restart in place is not told by how soon the fault was declared. */
+/**
+ * Returns the recovery time over all incident classes: a restart in place does not depend on how soon the fault was
+ * detected.
+ */
 const recoveryOf = (classes: readonly IncidentClass[]): Law => overall(classes, ({ recovery }) => recovery);
 
-/** From the fault to the end of it. */
+/** Returns the time from the fault to the end of the incident, over all incident classes. */
 const wholeOf = (classes: readonly IncidentClass[]): Law =>
   overall(classes, ({ detection, held, recovery }) => inTurn([detection, ...(held ? [held] : []), recovery]));
 
@@ -227,7 +240,7 @@ function overall(classes: readonly IncidentClass[], lawOf: (one: IncidentClass) 
   return parts.length === 1 ? parts[0]!.law : mixture({ parts });
 }
 
-/** When an outage is over, with the mean times from the fault to either end. */
+/** Describes when an outage counts as over, with the mean times until the server and the clients are back. */
 function untilOf(platform: PlatformInForce, fault: FaultKind, at: RtoAt): string {
   const [server, clients] = (["server", "clients"] as const).map((end) => meanOf(distilled(platform, fault, end)));
   if (server === undefined || clients === undefined) return "until a person has done it";
@@ -235,14 +248,14 @@ function untilOf(platform: PlatformInForce, fault: FaultKind, at: RtoAt): string
   return at === "clients" ? `until the clients are back (${means})` : `until it serves again, as rtoAt says (${means})`;
 }
 
-/** Mean time from the fault to the end of an incident, in seconds. */
+/** Returns the mean time from the fault to the end of an incident, in seconds. */
 function meanOf(laws: Distilled | Unseen): number | undefined {
   if (typeof laws === "string" || laws.classes.length === 0) return undefined;
   const meanTime = ({ detection, held, recovery }: IncidentClass) => detection.mean + (held?.mean ?? 0) + recovery.mean;
   return laws.classes.reduce((sum, one) => sum + one.share * meanTime(one), 0);
 }
 
-/** What it makes of all that is no failure mode, and what it has no say in. */
+/** Describes how the platform handles events other than failure modes, and which settings it leaves unchanged. */
 function staying(protocol: Protocol<object>): string {
   const own = ["coverage"];
   if (!protocol.startsAsAfter) own.push("takeover of work that had to wait for a repaired node");
@@ -256,7 +269,7 @@ function staying(protocol: Protocol<object>): string {
   return `${met}; ${own.join(", ")} stay the scenario's; start and warm-up of what runs on top of the platform are left out`;
 }
 
-/** The scenario's defaults that the platform has not replaced. */
+/** Returns the scenario's defaults that the platform has not replaced. */
 function stillAssumed(
   scenario: Scenario,
   protocol: Protocol<object>,
@@ -268,7 +281,7 @@ function stillAssumed(
   return scenario.assumptions.filter(({ what }) => !gone.has(what));
 }
 
-/** Did nobody say how the mode is recovered from? Then the platform decides. */
+/** Checks whether a field of a failure mode was left at its default, in which case the platform decides. */
 function defaulted({ assumptions }: Scenario, { name }: FailureModeSpec, field: string): boolean {
   return assumptions.some(({ what }) => what === `failures.${name}.${field}`);
 }

@@ -12,16 +12,16 @@ import type { Scenario } from "../scenario/scenario.js";
 import type { Charges } from "../solvers/simulation/observers/observation.js";
 import type { HourlyCharges, HourlyPrice } from "../solvers/simulation/observers/pricedDowntime.js";
 
-/** The bad year: one in twenty is worse. */
+/** The quantile that defines a bad year: one year in twenty is worse. */
 export const BAD_YEAR = 0.95;
 
 type Priced = Pick<Scenario, "downtimeCost" | "slaCredit">;
 
-/** Money a year; null where it has no price. */
+/** Annual costs of outages; each is null if it has no price. */
 interface OutageCosts {
-  /** What downtime costs by its seconds, and long outages beyond that. */
+  /** The cost of downtime at its initial rate, plus the escalation of long outages. */
   readonly outage: Estimate | null;
-  /** What customers are paid back. */
+  /** The SLA credits paid to customers. */
   readonly credits: Estimate | null;
   readonly both: Estimate | null;
 }
@@ -39,8 +39,8 @@ export function describeHourlyPrice({
 }
 
 /**
- * The share of time that is paid for at the average price of downtime: downtime weighted by its price at the hour when it happens, and
- * for a training job also the time that goes into checkpoints, lost work and slow nodes.
+ * Estimates the share of time that is paid for at the average price of downtime: downtime weighted by its price at the
+ * hour it occurs, plus, for a training job, the time spent on checkpoints, lost work and slow nodes.
  */
 export function estimatePaidShare(scenario: Scenario, found: Figures): Estimate {
   const { perService, figures, work } = found;
@@ -56,13 +56,18 @@ export function estimatePaidShare(scenario: Scenario, found: Figures): Estimate 
   return priced === down ? complement(work.effectiveTime) : plus(priced, estimateLostWork(found));
 }
 
-/** The share of time that a training job runs without making lasting progress; 0 for a service, and where it is unknown. */
+/**
+ * Estimates the share of time that a training job runs without making lasting progress; 0 for a service or if unknown.
+ */
 export function estimateLostWork({ perService, work }: Figures): number {
   const effective = work?.effectiveTime?.mean ?? null;
   return effective === null ? 0 : Math.max(0, 1 - effective - (perService.unavailability.mean ?? 0));
 }
 
-/** What the outages of a service come to that is down for such a share of the time, and of which single ones were seen, or not. */
+/**
+ * Computes the annual outage costs of a service from its unavailability and, where available, the sampled cost of
+ * individual outages.
+ */
 export function outageCosts(
   { downtimeCost, slaCredit }: Priced,
   down: Estimate,
@@ -74,7 +79,7 @@ export function outageCosts(
   return { outage, credits, both: outage && credits ? inAll([outage, credits]) : (outage ?? credits) };
 }
 
-/** What a simulation is told of that; undefined where outages have no price. */
+/** Builds the outage pricing that a simulation needs; undefined if outages have no price. */
 export function chargesOf(scenario: Priced & Pick<Scenario, "spec">): Charges | undefined {
   const { downtimeCost, slaCredit } = scenario;
   return downtimeCost || slaCredit ? charges({ downtimeCost, slaCredit }, describeHourlyPrice(scenario)) : undefined;
@@ -91,8 +96,9 @@ const charges = withRecipe(
 );
 
 /**
- * Mean of the years beyond the 95 % quantile q: q + E[(x − q)⁺]/0.05, with the standard error of that mean over years.
- * Years are read from bins 0.4 % wide. Source: Rockafellar & Uryasev, Journal of Risk 2(3), 2000.
+ * Estimates the expected shortfall (CVaR), the mean of the years beyond the 95% quantile q: q + E[(x − q)⁺]/0.05, with
+ * the standard error of that mean over years. Years are read from bins 0.4% wide. Source: Rockafellar & Uryasev,
+ * Journal of Risk 2(3), 2000.
  */
 export function expectedShortfall(years: Durations, level: number): Estimate {
   const q = years.quantile(BAD_YEAR) ?? 0;

@@ -13,8 +13,9 @@ import type { PlatformInForce, Scenario } from "../scenario/scenario.js";
 import { type NetworkFault, sampleCutTiming } from "./cutTiming.js";
 
 /**
- * Lets a platform decide what these network faults do: when they are detected, who may serve, and whether there are two writers.
- * @param faults at least one.
+ * Derives how a platform handles these network faults: when it detects them, who may serve, and whether there can be
+ * two writers.
+ * @param faults must not be empty.
  */
 export function decideNetworkFaults(
   scenario: Scenario,
@@ -51,8 +52,8 @@ export function decideNetworkFaults(
 }
 
 /**
- * The quorum that a platform brings to a scenario that names none and has no network faults: a majority of its nodes must be up.
- * Returns a note on it too, or undefined if the platform's nodes do not vote. A pair is taken to have a third vote elsewhere.
+ * Returns the quorum that a platform adds to a scenario with no quorum and no network faults (a majority of nodes must
+ * be up), with a note. Undefined if the platform's nodes do not vote. A pair is assumed to have a third vote elsewhere.
  */
 export function findNodeQuorum(
   { spec, architecture }: Scenario,
@@ -81,7 +82,8 @@ function buildQuorum(rules: PartitionRules, { quorum, takeover }: ClusterSpec, u
     ? quorum!
     : { ...NO_QUORUM, policy: rules.decidedBy === "majority" ? ("majority" as const) : ("none" as const) };
   if (rules.oldPrimary === "keepsWriting") return { ...votes, whenLost: "freeze" };
-  // A platform that fences has stopped the node by the time it decides. Otherwise stopping is taken to last as long as starting.
+  // A platform that fences has stopped the node by the time it decides. Otherwise stopping is assumed to take as long
+  // as starting.
   return { ...votes, whenLost: "stop", stop: rules.oldPrimary === "stops" ? immediate() : takeover.law };
 }
 

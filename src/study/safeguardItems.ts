@@ -5,7 +5,10 @@ import { platformNamed } from "../platforms/registry.js";
 import { requiresSafeguard, type Safeguard } from "../scenario/prices/safeguardsSchema.js";
 import type { Scenario } from "../scenario/scenario.js";
 
-/** Whether the nodes have fence devices: by `fencing:`, as part of their platform, or for a scheduler that restarts their work. */
+/**
+ * Checks whether the nodes have fence devices: through `fencing:`, as part of their platform, or for a scheduler that
+ * restarts their work.
+ */
 export function hasFenceDevices({ spec, platform, architecture }: Scenario): boolean {
   const { design } = designsFor(architecture);
   if (spec.nodes < 2 || design.majorityDecides) return false;
@@ -14,8 +17,8 @@ export function hasFenceDevices({ spec, platform, architecture }: Scenario): boo
 }
 
 /**
- * Returns the quantities of the price items that safeguards take. They are paid for only where `needs.safeguards` requires them;
- * otherwise the result is empty but for zeros.
+ * Returns the quantities of the price items that safeguards need. They are paid for only if `needs.safeguards` requires
+ * them; otherwise the result holds only zeros.
  * @param terabytes the size of one service's data.
  */
 export function countSafeguardItems(

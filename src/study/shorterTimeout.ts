@@ -10,13 +10,16 @@ import type { PlatformInForce, RtoAt } from "../scenario/scenario.js";
 import { playIncident } from "../solvers/simulation/drill/incident.js";
 import { Simulation } from "../solvers/simulation/simulation.js";
 
-/** Times that people write, the longest first. Seconds. */
+/** Round durations that people would write, in seconds, longest first. */
 export const ROUND_TIMES = [600, 300, 240, 180, 120, 90, 60, 45, 30, 25, 20, 15, 10, 8, 5, 4, 3, 2, 1, 0.5, 0.25, 0.1];
 
-/** If so many failovers are all in time, more than nine of ten are, at 95 %. */
+/** If this many failovers all meet the RTO, more than 90% do, with 95% confidence. */
 const INCIDENTS = 30;
 
-/** One setting of a platform with which the failover after a fault keeps the RTO, as `--set` takes it; undefined where no single one does. */
+/**
+ * Finds one platform setting that makes the failover after a fault meet the RTO, formatted for `--set`. Returns
+ * undefined if no single setting does.
+ */
 export function shorterTimeout(
   { name, settings }: PlatformInForce,
   fault: FaultKind,

@@ -5,7 +5,10 @@ import { quantiles } from "../metrics/quantiles.js";
 import type { Layout, Place, StepDone } from "../results/result.js";
 import type { Scenario } from "../scenario/scenario.js";
 
-/** Where the nodes of a cluster stand, and what joins the racks; null where a scenario says nothing of it. */
+/**
+ * Describes the failure domains that a cluster's nodes are in and the links between racks; null if the scenario
+ * specifies none.
+ */
 export function layoutOf({ sites = [], network, nodes }: ClusterSpec): Layout | null {
   if (sites.length === 0 && (network?.racks.length ?? 1) === 1) return null;
   const places: Place[] = sites.map(({ name, kind, first, end, within }) => ({
@@ -38,14 +41,14 @@ const TRIALS = 1000;
 interface Step {
   readonly name: string;
   readonly takes: Law;
-  /** Probability that it works by itself. */
+  /** The probability that the step succeeds without an operator. */
   readonly works: number;
 }
 
 /**
- * When each step of the recovery at another site is done, in seconds from the loss of the one that serves; null where no site
- * takes over from another. A step that does not work is finished by a person. Of one disaster alone: what else may fail meanwhile
- * is in the figures of the whole.
+ * Simulates when each step of a failover to another site completes, in seconds from the loss of the active site; null
+ * if no site takes over from another. An operator finishes a step that fails. It covers one disaster in isolation;
+ * concurrent failures are in the overall metrics.
  */
 export function siteFailover({ spec: { recovery }, seed }: Scenario, level: number): StepDone[] | null {
   if (!recovery) return null;

@@ -12,8 +12,8 @@ import { type DistilledStalls, distilStalls } from "../solvers/simulation/drill/
 import { buildModels } from "./cutTiming.js";
 
 /**
- * The scenario with its stalls as two more failure modes of every node: those that are over before the cluster acts, and those that cost
- * a failover. Stalls come at random, so each kind does, at its share of the rate.
+ * Adds a scenario's stalls to every node as two failure modes: stalls that end before the cluster reacts, and stalls
+ * that cause a failover. Stalls are a Poisson process, so each kind is too, at its share of the rate.
  */
 export function withStalls(scenario: Scenario): Scenario {
   const { spec } = scenario;
@@ -39,7 +39,7 @@ function modesOf(scenario: Scenario, stalls: StallsSpec): FailureModeSpec[] {
       recovery: "in-place",
       parts: { count: 1, need: 1, swap: immediate() },
     }) as const;
-  // Nobody knows of it as long as it lasts.
+  // The stall goes undetected for its whole duration.
   const unseen = riddenOut
     ? [{ ...mode("stall", riddenOut.share), detection: riddenOut.outage, repair: immediate() }]
     : [];

@@ -19,7 +19,7 @@ import { workWarnings } from "./work/accounts.js";
 
 const sections = Object.values(SECTIONS);
 
-/** What people get wrong and a look at the scenario shows. */
+/** Lists the warnings about common mistakes that the scenario shows without any evaluation. */
 export const warningsAtSight = (scenario: Scenario, design: Design): Warning[] => [
   ...listInputWarnings(scenario),
   ...settingsNotAsGiven(scenario),
@@ -33,7 +33,7 @@ export const warningsAtSight = (scenario: Scenario, design: Design): Warning[] =
   ...warnOfOrdinaryServers(scenario),
 ];
 
-/** What people get wrong, said before the figures. */
+/** Lists all warnings of a result, which are printed before its metrics. */
 export function warningsOf(scenario: Scenario, design: Design, figures: Figures): Warning[] {
   return [
     ...warningsAtSight(scenario, design),
@@ -51,7 +51,7 @@ function settingsNotAsGiven({ platform }: Scenario): Warning[] {
   }));
 }
 
-/** With too few crews a large cluster breaks down for good, which no other figure would explain. */
+/** Warns that with too few crews a large cluster breaks down permanently, which no other metric would explain. */
 function repairsPileUp({ spec }: Scenario): Warning[] {
   const { crews, sites = [], network, autoscaling } = spec;
   const places = [...sites, ...(network?.racks ?? [])];
@@ -63,7 +63,7 @@ function repairsPileUp({ spec }: Scenario): Warning[] {
   ];
 }
 
-/** The warning of what is said for all failures, while each has its own. */
+/** The warning code for a general `detection` or `repair` that every failure mode overrides. */
 export const IN_VAIN = "said-in-vain";
 
 function saidInVain({ general, spec, platform }: Scenario): Warning[] {
@@ -105,7 +105,7 @@ function whatWouldDo({ platform, spec, objectives }: Scenario, mode: string, rto
   return `detection: {heartbeat: {every: ${every}, misses: 3}} is the slowest that fits`;
 }
 
-/** Whoever asks only how long a server is up is told what is lost with it. */
+/** Warns that a lost disk loses the data, even if the user asks only about uptime. */
 function withoutCopy({ state, spec }: Scenario, { recoveryPoint }: Design): Warning[] {
   if (state !== "stateful" || recoveryPoint !== "none" || spec.backup.isKept) return [];
   return [
@@ -127,7 +127,7 @@ function warnOfOrdinaryServers({ spec, assumptions }: Scenario): Warning[] {
   return [{ code: "no-gpu-failures", text }];
 }
 
-/** An objective for what cannot happen here is neither met nor missed. */
+/** Warns of objectives for disruption classes that the model lacks, which are neither met nor missed. */
 function undecidable({ objectives: { rto, rpo } }: Scenario, { model }: Design): Warning[] {
   const stated = [...timesIn(rto), ...timesIn(rpo)].flatMap(({ of }) => of ?? []);
   const present = classesIn(model);
@@ -136,7 +136,10 @@ function undecidable({ objectives: { rto, rpo } }: Scenario, { model }: Design):
     .map((of) => ({ code: "class-not-in-model", text: `what is asked for ${of} cannot be judged: ${absentText(of)}` }));
 }
 
-/** Only where nodes share one service: elsewhere a node serves alone and is replaced by one that carried nothing. */
+/**
+ * Warns if losing one node causes overload. Applies only where nodes share the load; otherwise an idle spare replaces
+ * the node.
+ */
 function overloadAfterOneLoss({ spec, architecture }: Scenario): Warning[] {
   const { load, nodes, need } = spec;
   if (!designsFor(architecture).design.sharesLoad) return [];
@@ -150,7 +153,10 @@ function overloadAfterOneLoss({ spec, architecture }: Scenario): Warning[] {
   return [{ code: "no-spare", text: `all ${nodes} nodes are needed: the loss of any one takes the service down` }];
 }
 
-/** What is gone back to in some loss, and can be older than is asked: the oldest of them, as the verdict has it. */
+/**
+ * Warns if a copy that some recovery relies on can be older than the RPO. It names the oldest, taken from the RPO
+ * verdict.
+ */
 function worthlessBackup(scenario: Scenario, design: Design, figures: Figures): Warning[] {
   const rpo = scenario.objectives.rpo === undefined ? null : rpoOf(scenario, design, figures, true);
   if (!rpo) return [];
@@ -165,7 +171,7 @@ function worthlessBackup(scenario: Scenario, design: Design, figures: Figures): 
   return [{ code: "backup-exceeds-rpo", text }];
 }
 
-/** Those of single sections of a scenario, which go by how often a service is down. */
+/** Collects the warnings of the individual scenario sections, which depend on the unavailability. */
 export function sectionWarnings(
   { spec, architecture, state, platform }: Scenario,
   {
@@ -185,7 +191,7 @@ export function sectionWarnings(
   return sections.flatMap((section) => section.warnings?.(spec, asked) ?? []);
 }
 
-/** What else can happen to the newest copy. */
+/** The risks to the newest copy of the data that the model omits, by recovery point. */
 const UNSAFE: Readonly<Record<Design["recoveryPoint"], string>> = {
   shared: "failure of the shared storage, data lost by replication",
   replicas: "corruption and deletion, which replication carries along",
@@ -206,7 +212,7 @@ function unsafe({ corruption, storage, backup, disruptions }: Scenario["spec"], 
     : UNSAFE[recoveryPoint];
 }
 
-/** What this run leaves out, in words. */
+/** Lists what this run does not model. */
 export function notModelled({ spec }: Scenario, design: Design): string[] {
   return [...sections.flatMap((section) => section.leavesOut?.(spec) ?? []), unsafe(spec, design)];
 }

@@ -4,18 +4,20 @@ import { exp, expm1, log1p } from "../../kernel/math/maths.js";
 import { meanUpTo } from "../../kernel/math/transform.js";
 import { remembered } from "../../kernel/remembered.js";
 
-/** How much is lost at one incident: what was written since the copy that is left, by its age in seconds. */
+/** The distribution of the data lost in one incident, as the age in seconds of the newest surviving copy. */
 export interface Age {
   readonly mean: number;
-  /** +Infinity where nothing is left. */
+  /** +Infinity if no copy survives. */
   readonly longest: number;
-  /** Probability that more is lost than that. */
+  /** Returns the probability that more than `seconds` is lost. */
   beyond(seconds: number): number;
-  /** What a share q of incidents stays within. */
+  /** Returns the `q`-quantile of the loss. */
   within(q: number): number;
 }
 
-/** A copy made at intervals: at a moment of no special kind the newest complete one has each age alike. */
+/**
+ * Returns the age of a periodic copy. At a random moment, the age of the newest complete one is uniformly distributed.
+ */
 export function between(copy: Recoverable): Age {
   const { every, takes } = copy;
   const longest = oldest(copy);
@@ -23,10 +25,13 @@ export function between(copy: Recoverable): Age {
   return { mean: within(0.5), longest, within, beyond: (s) => Math.min(1, Math.max(0, (longest - s) / every)) };
 }
 
-/** The hazard at which a law without end is cut off: exceeded once in 10¹⁵. */
+/** The cumulative hazard at which an unbounded distribution is truncated; it is exceeded with probability 10⁻¹⁵. */
 const LONGEST = 34.5;
 
-/** A copy that lags behind, by a law. A quantile of a mixture is searched for, and a plan asks for the same ones many times. */
+/**
+ * Returns the age of a replica with the given lag distribution. Memoized, because quantiles of a mixture need a search
+ * and a plan requests the same ones many times.
+ */
 export const behind: (lag: Law) => Age = remembered(ageBy, new WeakMap());
 
 function ageBy(lag: Law): Age {
@@ -38,7 +43,10 @@ function ageBy(lag: Law): Age {
   };
 }
 
-/** The age of copies that are no older than that, and of those that are; there are both. */
+/**
+ * Splits a lag distribution at `max` into the conditional ages up to it and above it. Both must have positive
+ * probability.
+ */
 export function cutAt(lag: Law, most: number): [Age, Age] {
   const passed = lag.cumulativeHazard(most);
   const [newer, older] = [-expm1(-passed), exp(-passed)];

@@ -8,7 +8,10 @@ import { type Loss, scaled } from "./losses.js";
 
 type Lost = Omit<Age, "beyond">;
 
-/** What an incident of any kind loses: each as often as it comes, and as far as that is known. */
+/**
+ * Estimates the distribution of data lost per incident: the mixture of all loss modes, weighted by their rates and
+ * allowing for the uncertainty of those.
+ */
 export function lossPerIncident(losses: readonly Loss[]): LossQuantiles {
   const usual = losses.length === 1 ? losses[0]!.age : mixed(losses, ({ perYear }) => perYear.mean ?? 0);
   const level = Math.min(...losses.map(({ perYear }) => perYear.level));
@@ -31,7 +34,7 @@ export function lossPerIncident(losses: readonly Loss[]): LossQuantiles {
   };
 }
 
-/** Where what loses little comes as often as it may and the rest as seldom, and the other way round. */
+/** The best and worst mixtures: small losses at their highest rates and large ones at their lowest, and vice versa. */
 const extremes = (losses: readonly Loss[], mean: number): [Lost, Lost] => [
   mixed(losses, ({ age, perYear }) => (age.mean <= mean ? perYear.high : perYear.low)),
   mixed(losses, ({ age, perYear }) => (age.mean <= mean ? perYear.low : perYear.high)),
@@ -55,10 +58,10 @@ function mixed(losses: readonly Loss[], rate: (loss: Loss) => number): Lost {
   };
 }
 
-/** A quantile to the last digit. */
+/** Enough bisection steps for full precision. */
 const HALVINGS = 60;
 
-/** Incidents a year that lose more than an objective allows, of all kinds. */
+/** Estimates the incidents per year, over all loss modes, that lose more than the RPO allows. */
 export function violationsPerYear(losses: readonly Loss[], objective: number): Interval {
   const each = losses.map(({ perYear, age }) => scaled(perYear, age.beyond(objective)));
   const seen = each.filter(({ mean }) => mean !== null);
@@ -72,7 +75,10 @@ export function violationsPerYear(losses: readonly Loss[], objective: number): I
 
 const ended = (seconds: number): number | null => (seconds < Number.POSITIVE_INFINITY ? seconds : null);
 
-/** Each cause once: what a person promotes is older than what takes over by itself, and told beside it. */
+/**
+ * Summarizes the loss modes by cause. A manually promoted replica is staler than an automatically promoted one, so both
+ * worst cases are reported.
+ */
 export function causesOf(losses: readonly Loss[]): RpoResult["causes"] {
   const causes: Partial<Record<LossCause, LossByCause>> = {};
   for (const { cause, from, perYear, age, byPerson } of losses) {

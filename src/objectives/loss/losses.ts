@@ -16,19 +16,19 @@ import type { LossByCause } from "../results.js";
 import { type Age, behind, between, cutAt, ENDLESS } from "./ages.js";
 import { formatStaleCopy, SCHEDULED_COPIES } from "./schedule.js";
 
-/** Incidents that lose data in one way. */
+/** One way in which incidents lose data, with its rate and the age of the surviving copy. */
 export interface Loss {
   readonly cause: LossCause;
   readonly from: LossByCause["from"];
   readonly perYear: Interval;
   readonly age: Age;
-  /** True: a person chose to. */
+  /** True if an operator chose to accept the loss. */
   readonly byPerson?: boolean;
 }
 
 /**
- * Where the newest copy is of what a disruption takes. A process that is gone has left the disk behind; a server that is repaired where
- * it stands has what the scenario says is kept for it.
+ * Returns the kind of the newest copy that survives a disruption. A crashed process leaves its disk intact. A server
+ * that is repaired in place has only the backup that the scenario specifies, if any.
  */
 export function copyOf(
   { backup }: ClusterSpec,
@@ -40,8 +40,9 @@ export function copyOf(
 }
 
 /**
- * A repaired server comes back empty: without a standby or a backup there is nothing to recover a service from. With a backup there is, in
- * a time that only a design which is rebuilt from it counts. Undefined where something takes over.
+ * Explains the lack of a standby copy. A repaired server comes back empty, so without a backup the service cannot be
+ * recovered. With a backup it can, but only a design that rebuilds from backup models the time that takes. Undefined if
+ * something takes over.
  */
 export function withoutCopy({ design, scenario: { spec, state } }: Purchase): WithoutCopy | undefined {
   if (design.recoveryPoint !== "none" || state === "stateless") return undefined;
@@ -54,12 +55,14 @@ export function withoutCopy({ design, scenario: { spec, state } }: Purchase): Wi
 }
 
 interface WithoutCopy {
-  /** Is there a backup? */
+  /** Whether there is a backup. */
   readonly isKept: boolean;
   readonly text: string;
 }
 
-/** The backups, logs and snapshots that a purchase goes back to after disruptions of a class, or after any. */
+/**
+ * Lists the backups, logs and snapshots that a candidate restores from after disruptions of a class, or of any class.
+ */
 export function restoredFrom({ scenario: { spec, state }, design }: Purchase, of?: DisruptionClass): Recoverable[] {
   if (state === "stateless") return [];
   const losses = lossesOf(spec, copyOf(spec, design.recoveryPoint, of), () => exactly(0), of);
@@ -69,7 +72,7 @@ export function restoredFrom({ scenario: { spec, state }, design }: Purchase, of
   });
 }
 
-/** What disruptions of a class lose, or any, in words; empty: nothing. */
+/** Describes what disruptions of a class, or of any class, lose; empty if nothing. */
 export function lostBy(known: Known, of?: DisruptionClass): string[] {
   const restored = restoredFrom(known, of).map((copy) =>
     formatStaleCopy({ name: SCHEDULED_COPIES[copy.from]!, maxAge: oldest(copy) }),
@@ -78,7 +81,7 @@ export function lostBy(known: Known, of?: DisruptionClass): string[] {
   return [...new Set(restored), ...(own ? [own] : [])];
 }
 
-/** What a job or a copy lacks when what serves is lost; null: nothing. */
+/** Describes what a job or replica inherently loses when the active node fails; null if nothing. */
 function lostByNature({ scenario: { spec, state }, design: { recoveryPoint }, losing }: Known): string | null {
   if (state === "stateless") return null;
   if (recoveryPoint === "checkpoint")
@@ -89,7 +92,10 @@ function lostByNature({ scenario: { spec, state }, design: { recoveryPoint }, lo
   return `the copy lags ${formatDuration(spec.replication.lag.mean)} behind on average`;
 }
 
-/** How often somebody has to mend a lone server, a year: its disk is lost at most as often, and nothing tells how often it is. */
+/**
+ * Bounds the annual rate at which a single server loses its disk by its rate of hardware repairs. The actual rate is
+ * unknown.
+ */
 export function mendedPerYear({ classes }: ClusterSpec): Interval {
   const mended = classes.flatMap(({ modes }) =>
     modes.filter(({ needsCrew, disruption = "node" }) => needsCrew && disruption === "node"),
@@ -99,9 +105,9 @@ export function mendedPerYear({ classes }: ClusterSpec): Interval {
 }
 
 /**
- * The ways in which a design loses data that has a copy somewhere, each with how often it does. Asked of one class of disruption:
- * those that it can bring about.
- * @param interrupted of a job, how much of it an interruption undoes.
+ * Lists the ways in which a design with a copy loses data, each with its rate. Given a disruption class, it lists only
+ * those that the class can cause.
+ * @param lostWork for a job, how much work an interruption undoes.
  */
 export function lossesOf(
   spec: ClusterSpec,
@@ -128,8 +134,8 @@ export function lossesOf(
 }
 
 /**
- * What a copy lacks that takes over. Where one older than `maxLag` does not by itself, a person promotes those, and others whose takeover
- * failed for another reason.
+ * Lists the losses from promoting a lagging replica. One that lags more than `maxLag` is not promoted automatically. An
+ * operator promotes those, and also replicas whose failover failed for another reason.
  */
 export function promoted(
   { replication, takeover: { coverage } }: Pick<ClusterSpec, "replication" | "takeover">,
@@ -148,11 +154,17 @@ export function promoted(
   ];
 }
 
-/** Can what a server wrote without its standby be lost: by promoting that as it is, or with the place of the server? */
+/**
+ * Whether writes made while the standby was down can be lost: by promoting the stale standby, or with the primary's
+ * failure domain.
+ */
 const losesAlone = ({ replication, sites = [] }: ClusterSpec): boolean =>
   replication?.stale === "promoted" || (replication?.stale === "waits" && sites.some(({ fails }) => fails?.destroys));
 
-/** What is written without a standby, until the server is lost too: by all that takes a node away. */
+/**
+ * Returns the distribution of the time that a primary has been writing without its standby when it fails too, over all
+ * causes of node loss.
+ */
 export const ageWhenAlone: (spec: ClusterSpec) => Law = remembered(missedByStandby, new WeakMap());
 
 function missedByStandby({ classes, sites = [], replication }: ClusterSpec): Law {
@@ -161,7 +173,10 @@ function missedByStandby({ classes, sites = [], replication }: ClusterSpec): Law
   return ageOfAbsent([...modes, ...places], replication?.stall?.mean);
 }
 
-/** Of each domain of the classes asked for that takes all the data with it when it is destroyed: does it take the backup too? */
+/**
+ * For each failure domain of the included classes whose destruction loses all the data, returns whether it loses the
+ * backup too.
+ */
 function destroying(spec: ClusterSpec, isAsked: (disruption: DisruptionClass) => boolean): boolean[] {
   const { sites = [], nodes, backup } = spec;
   return sites.flatMap(({ kind, fails }, domain) =>
@@ -170,6 +185,6 @@ function destroying(spec: ClusterSpec, isAsked: (disruption: DisruptionClass) =>
       : [],
   );
 }
-/** A share of incidents; of none there are none, however little is known of them. */
+/** Scales an incident rate by a fraction. A fraction of 0 gives exactly 0, however uncertain the rate. */
 export const scaled = (estimate: Interval, share: number): Interval =>
   share === 0 ? exactly(0) : times(estimate, share);

@@ -17,18 +17,18 @@ import { isScheduled } from "./schedule.js";
 
 type RecoveryPoint = Design["recoveryPoint"];
 
-/** What is asked, and of what. */
+/** The objectives and the design that an RPO result is computed for. */
 interface Question {
   readonly objectives: Common & { readonly rpo?: AskedTime | undefined };
   readonly state: "stateless" | "stateful";
   readonly spec: ClusterSpec;
-  /** True where nobody reads `lossPerIncident`, whose quantiles are searched for. */
+  /** True to skip `lossPerIncident`, whose quantiles need a search. */
   readonly onlyVerdict?: boolean;
 }
 
 /**
- * The recovery point objective, judged for each class of disruption by itself with the copy that is left of it, like that of recovery times.
- * Null when stateless, and where nothing is asked and no copy has an age that could be told.
+ * Evaluates the recovery point objective for each disruption class separately, with the copy that survives it. Returns
+ * null for a stateless service, and if there is neither an RPO nor a loss to report.
  */
 export function rpoResult(
   scenario: Question,
@@ -51,7 +51,7 @@ export function rpoResult(
   return struck.length === 0 ? all : withWorstClass(all, struck);
 }
 
-/** What disruptions of one class come to. */
+/** Evaluates the RPO for one disruption class. */
 function ofClass(
   scenario: Question,
   objective: number,
@@ -60,12 +60,12 @@ function ofClass(
   of: DisruptionClass,
 ) {
   const { point, losses } = lostIn(scenario.spec, recoveryPoint, losing, of);
-  // What divides nodes is hardware, as they are.
+  // Partitions are hardware faults, so they belong to the node class.
   const splits = of === "node" ? losing.splits : UNKNOWN;
   return resultOf(scenario, objective, point, losses, splits, losing.incidents(of));
 }
 
-/** What disruptions of a class lose, or all of them, and what is gone back to. */
+/** Returns the recovery point and the loss modes of one disruption class, or of all. */
 function lostIn(spec: ClusterSpec, recoveryPoint: RecoveryPoint, losing: Losing, of?: DisruptionClass) {
   const point = copyOf(spec, recoveryPoint, of);
   const isAlone = recoveryPoint === "none" && (of === undefined || of === "node");
@@ -105,10 +105,10 @@ const unknown = (objective: number | null): RpoResult => ({
 });
 
 /**
- * What an incident loses is what was written since the copy that is gone back to (`lossesOf`): it violates the objective with the
- * probability that the copy is older than that. On storage that all nodes share, or with replicas, a node failure loses nothing. What
- * one of two writers wrote is lost beside that: as often as there are two, or, as it is not known how long each time, at most as often,
- * where the objective allows some loss. With one server and no copy there is nothing to recover from, however rarely a disk is lost.
+ * An incident loses what was written since the copy that is recovered from (`listDataLossModes`), so it violates the
+ * RPO with the probability that this copy is older. With shared storage or replicas, a node failure loses nothing. A
+ * split brain also loses one side's writes. Its duration is unknown, so if the RPO allows some loss, its rate is only
+ * an upper bound on violations. A single server without a copy always misses the RPO, however rarely its disk is lost.
  */
 function resultOf(
   { objectives: { compliance }, onlyVerdict, spec }: Question,
@@ -157,13 +157,16 @@ function atLeastAsOften(disruptions: Interval, losses: readonly Loss[]): Interva
 /** A schedule bounds the age of a copy, so an RPO is a limit on it, however rarely it is needed. The same holds if no copy is left. */
 const isLimited = ({ from }: Loss): boolean => isScheduled(from) || from === "nothing";
 
-/** What a design goes back to whenever it loses what serves. */
+/** The loss that a design incurs whenever its active node fails, by recovery point. */
 const BY_NATURE: Readonly<Partial<Record<RecoveryPoint, LossCause>>> = {
   copy: "takeover",
   checkpoint: "interruption",
 };
 
-/** After which share of such losses no more is gone than the objective allows: a backup of last night does not keep an hour, however seldom it is needed. */
+/**
+ * Returns the fraction of inherent and scheduled-copy losses that stay within the RPO. A nightly backup does not meet
+ * an RPO of one hour, however rarely it is needed.
+ */
 function keptByNature(recoveryPoint: RecoveryPoint, losses: readonly Loss[], objective: number): number {
   const own = losses.filter((loss) => isLimited(loss) || (loss.cause === BY_NATURE[recoveryPoint] && !loss.byPerson));
   return 1 - Math.max(0, ...own.map(({ age }) => age.beyond(objective)));

@@ -21,7 +21,7 @@ import { struckBy, struckFindings, type WrittenFault } from "./membersStruck.js"
 
 const TRIALS = 1000;
 
-// What is the same on every platform is made once.
+// Fields common to all platforms, built once.
 const STRIKING = {
   faults: z
     .array(
@@ -74,19 +74,19 @@ function drillOf(platform: Platform) {
 type Option = ReturnType<typeof drillOf>;
 const options = () => (Object.keys(PLATFORMS) as Platform[]).map(drillOf) as [Option, ...Option[]];
 
-/** `drill:` of a scenario; each platform has faults and settings of its own. */
+/** Schema of a scenario's `drill:` section. Each platform has its own faults and settings. */
 export const drill = whenMet(() => z.discriminatedUnion("platform", options())).describe(
   "A fault strikes a platform: hasim drill tells how long until it is detected and until the service is back.",
 );
 
-/** What a written scenario says that concerns its drill. */
+/** The fields of a raw scenario that concern its drill. */
 interface Asked {
   readonly drill?: z.output<typeof drill> | undefined;
   readonly architecture?: string | undefined;
   readonly objectives?: { readonly rto?: AskedTime | undefined; readonly rtoFrom?: string | undefined } | undefined;
 }
 
-/** The drill of a scenario that passed its checks. */
+/** Resolves the drill of a validated scenario, filling in defaults. */
 export function drillAsked({ drill: written, architecture }: Asked, catalogue: Catalogue): Drill | undefined {
   if (written === undefined) return undefined;
   const { platform, settings = {}, trials = TRIALS, thresholds = [] } = written;
@@ -110,11 +110,11 @@ export function drillAsked({ drill: written, architecture }: Asked, catalogue: C
   };
 }
 
-/** The faults of a drill as a list, however they are written. */
+/** Returns a drill's faults as a list, whether written as `fault` or `faults`. */
 const faultsOf = ({ fault, for: lasts, faults }: z.output<typeof drill>): readonly WrittenFault[] =>
   faults ?? [{ kind: fault!, for: lasts }];
 
-/** What is well formed and still cannot be played: settings that contradict one another, objectives that mean something else. */
+/** Finds errors in a well-formed drill, such as contradictory settings or objectives that do not apply to a drill. */
 export function drillFindings({ drill: written, objectives }: Asked, catalogue: Catalogue): Finding[] {
   if (written === undefined) return [];
   const found: Finding[] = oneTimeFindings(objectives);
@@ -145,7 +145,7 @@ export function drillFindings({ drill: written, objectives }: Asked, catalogue: 
   return [...found, ...settingFindings({ name: platform, settings }, first, ["drill", "settings"], catalogue)];
 }
 
-/** True for a fault that has a model of its own, in which other members play no part. */
+/** Checks whether a fault has its own model, which ignores the other members. */
 function ignoresMembers(
   { platform, settings = {} }: z.output<typeof drill>,
   fault: FaultKind,
@@ -156,7 +156,7 @@ function ignoresMembers(
   return disk?.(settingsOf(platform, settings, catalogue).settings)[fault].steps !== undefined;
 }
 
-/** Whether a fault can have a length. */
+/** Rejects a duration on a fault that is not transient. */
 function lastingFindings(platform: Platform, fault: FaultKind): Finding[] {
   const { passing = [], ending = [] } = platformNamed(platform);
   const known = [...passing, ...ending];

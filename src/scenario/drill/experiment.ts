@@ -9,10 +9,12 @@ import type { Law } from "../../kernel/distributions/law.js";
 import type { WrittenExperiment, WrittenFault } from "./experimentSchema.js";
 import type { Threshold } from "./threshold.js";
 
-/** An experiment ready to be played; times in seconds. */
+/** A chaos experiment ready to run. Times are in seconds. */
 export interface ExperimentAsked {
   readonly faults: readonly FaultAsked[];
-  /** From a failure to its declaration, where nothing says otherwise; and the heartbeats that it stands for, if it does. */
+  /**
+   * The default time from a failure to its detection. `heartbeats` holds the heartbeats that it derives from, if any.
+   */
   readonly detection: Law;
   readonly heartbeats?: Heartbeats | undefined;
   readonly lasts: number;
@@ -27,18 +29,21 @@ export interface FaultAsked {
   readonly at: number;
   readonly kind: StrikeKind;
   readonly whom: Target;
-  /** Of a partition: how it divides its targets from the others. */
+  /** For a partition: how it separates its targets from the other nodes. */
   readonly shape?: PartitionShape | undefined;
-  /** From the fault to its declaration, where the scenario says so of this fault. */
+  /** The time from this fault to its detection, if the scenario specifies one. */
   readonly detection?: Law | undefined;
-  /** What a node that is only hampered keeps: its power, its requests and heartbeats, seconds later. */
+  /**
+   * For a degraded node: `speed` is the capacity left, `loss` the share of requests and heartbeats lost, and `delay`
+   * their extra latency in seconds.
+   */
   readonly speed: number;
   readonly loss: number;
   readonly delay: number;
-  /** Seconds after which it is lifted. */
+  /** The duration of the fault in seconds. */
   readonly lasts?: number | undefined;
   readonly every?: Law | undefined;
-  /** In words: whom; how long and how often. */
+  /** Labels for reports: `target` names the nodes, and `told` gives the duration and repetition. */
   readonly target: string;
   readonly told: string;
 }
@@ -52,7 +57,10 @@ interface Written {
   readonly sites?: readonly WrittenDomain[] | undefined;
 }
 
-/** The experiment of a scenario that passed its checks. `general` is the scenario's law of detection, over its network. */
+/**
+ * Resolves the experiment of a validated scenario. `getDetection` returns the scenario's default detection time, to
+ * which the network's effects are then applied.
+ */
 export function experimentAsked(
   { experiment: written, network, sites }: Written,
   general: () => LawNotation,
@@ -102,10 +110,10 @@ function faultAsked(fault: WrittenFault, zones: Zones): FaultAsked {
   };
 }
 
-/** Nodes that stand together, by name. */
+/** Maps each zone's name to the names of its nodes. */
 export type Zones = NonNullable<WrittenExperiment["zones"]>;
 
-/** The zones that an experiment names, and the domains of `sites:`. */
+/** Returns the zones that an experiment defines, together with the failure domains of `sites:`. */
 export const zonesKnown = ({ zones }: WrittenExperiment, sites: Written["sites"]): Zones => ({
   ...nodesByDomain(sites),
   ...zones,
@@ -118,7 +126,7 @@ function targetOf(words: readonly string[], zones: Zones): Target {
   return [...new Set(nodes)].sort((a, b) => a - b);
 }
 
-/** Nodes by number from 0: node-2 is 1, a zone those that stand in it. */
+/** Returns the zero-based node indexes of a target: node-2 is 1, and a zone yields all its nodes. */
 export function nodesNamed(word: string, zones: Zones): number[] {
   if (word.startsWith("zone:")) {
     const name = word.slice("zone:".length);

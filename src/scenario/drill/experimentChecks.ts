@@ -8,7 +8,7 @@ import { nodesNamed, type Zones, zonesKnown } from "./experiment.js";
 import type { WrittenExperiment, WrittenFault } from "./experimentSchema.js";
 import type { Threshold } from "./threshold.js";
 
-/** What is well formed and still cannot be played: nodes that are not there, faults after the end or on top of one another. */
+/** Finds errors in a well-formed experiment, such as unknown nodes, faults after its end, or overlapping faults. */
 export function experimentFindings(
   { experiment, drill, sites, service, objectives }: Written,
   nodes: number | undefined,
@@ -44,7 +44,7 @@ const NEEDS: readonly Needs[] = [
   ["loss", "share", "share: 5%"],
 ];
 
-/** On a ring who reaches whom is a matter of every two nodes. */
+/** The maximum number of nodes in a ring partition, which needs reachability for every pair of nodes. */
 const MOST_ON_A_RING = 300;
 
 function faultFindings(
@@ -130,7 +130,7 @@ function targetFindings(word: string, path: PathPart[], zones: Zones, nodes?: nu
   return beyond ? [{ path, message: `there is no ${word}: the nodes are node-1 to node-${nodes}` }] : [];
 }
 
-/** A node that is down for certain cannot be taken down again. */
+/** Rejects a fault on a node that is certain to be down already. */
 function overlaps(faults: readonly WrittenFault[], zones: Zones): Finding[] {
   const named = faults.map((fault) => ({
     ...fault,

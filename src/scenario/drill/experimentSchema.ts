@@ -12,7 +12,7 @@ import { parseThreshold } from "./threshold.js";
 export const MOST_TRIALS = 1_000_000;
 const MOST_FAULTS = 100;
 
-/** Who is struck, as written: a selector, nodes by name, or a zone. */
+/** Schema of one fault target: a selector, a node name or a zone. */
 const targetWord = quantity(
   (text): Parsed<string> => {
     const word = text.trim();
@@ -56,7 +56,7 @@ const fault = block({
   share: share.optional().describe("loss: the share of requests and heartbeats that is lost."),
 });
 
-/** `experiment:` of a scenario. */
+/** Schema of a scenario's `experiment:` section. */
 export const experiment = block({
   faults: z.array(fault).min(1).max(MOST_FAULTS).describe("What strikes, and when."),
   lasts: span.optional().describe("Length of the experiment; 10 min after the last fault is over unless told."),

@@ -5,24 +5,24 @@ import type { FaultKind, Members } from "../../platforms/protocol.js";
 import type { Absence } from "../../platforms/shared/incident/absences.js";
 import type { Drill } from "../scenario.js";
 
-/** One of several faults of a drill on a platform, as written. */
+/** One entry of a drill's `faults:` list, as written. */
 export interface WrittenFault {
   readonly kind: string;
-  /** A member by name; the one that leads or serves unless told. */
+  /** The name of a member. Defaults to the leader or active node. */
   readonly target?: string | undefined;
   readonly at?: number | undefined;
   readonly for?: number | undefined;
 }
 
-/** The name of whoever leads or serves. */
+/** The target name of the leader or active node. */
 const PRIMARY = "primary";
 
-/** The fault that the incident begins with, and the members that are away meanwhile. */
+/** The fault that starts the incident, and the members that are unavailable during it. */
 type Struck = Pick<Drill, "fault" | "lasts" | "absences">;
 
 const isPrimary = ({ target = PRIMARY }: WrittenFault): boolean => target === PRIMARY;
 
-/** Several faults that passed their checks. */
+/** Splits a validated list of faults into the primary's fault and the absences of other members. */
 export function struckBy(faults: readonly WrittenFault[], members: Members | undefined): Struck {
   const first = faults.find(isPrimary)!;
   const others = faults.filter((fault) => !isPrimary(fault));
@@ -39,7 +39,7 @@ export function struckBy(faults: readonly WrittenFault[], members: Members | und
   };
 }
 
-/** Faults that no such platform knows, members that it does not have, and a drill that does not begin with who leads. */
+/** Finds faults or members that the platform does not have, and drills that do not start with a fault of the leader. */
 export function struckFindings(
   faults: readonly WrittenFault[],
   platform: string,
@@ -90,7 +90,7 @@ function ofMember(
   return known.includes(kind) ? [] : [reportUnknownName([...path, "kind"], kind, known)];
 }
 
-/** A member that goes while it is away. */
+/** Rejects a fault on a member that is already unavailable. */
 function twiceAway(faults: readonly WrittenFault[], path: readonly PathPart[]): Finding[] {
   const until = new Map<string, number>();
   const inTime = [...faults.entries()].sort(([, a], [, b]) => (a.at ?? 0) - (b.at ?? 0));

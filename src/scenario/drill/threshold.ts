@@ -4,23 +4,27 @@ import { formatDuration, parseDuration } from "../../input/units/duration.js";
 import { type Parsed, resolveAmbiguity } from "../../input/units/quantity.js";
 import { formatShare, parseShare } from "../../input/units/share.js";
 
-/** What of a drill must hold: "ttr p95 < 30s", "errorRate == 0", "p99 latency < 500ms". */
+/** A condition that a drill must meet: "ttr p95 < 30s", "errorRate == 0", "p99 latency < 500ms". */
 export interface Threshold {
   readonly expression: string;
   readonly metric: Metric;
-  /** Over all faults, or all playings; of latency over the requests of a playing. Undefined: in every one of them. */
+  /**
+   * The statistic over all faults or trials; for latency, over the requests of one trial. If undefined, every value
+   * must meet the limit.
+   */
   readonly statistic?: Statistic | undefined;
   readonly operator: Operator;
-  /** Seconds, or a share of one. */
+  /** The limit, in seconds or as a fraction. */
   readonly limit: number;
 }
 
 /**
- * - ttd, ttr: seconds from a fault to its detection, and to the service being back;
- * - ttrClients: to its clients being served again, which only a fault on a platform tells apart;
- * - latency: seconds a request takes; errorRate: share of requests that fail;
- * - availability: share of the time in which the service is not down;
- * - splitBrain: seconds with two writers; dataLoss: seconds of writes that are lost.
+ * The metrics that a threshold can test, with their units.
+ * - ttd, ttr: seconds from a fault to its detection, and to the service's recovery.
+ * - ttrClients: seconds until clients are served again; distinct only for a fault on a platform.
+ * - latency: seconds per request. errorRate: the share of requests that fail.
+ * - availability: the share of time in which the service is not down.
+ * - splitBrain: seconds with two writers. dataLoss: seconds of lost writes.
  */
 const METRICS = {
   ttd: "duration",
@@ -42,7 +46,7 @@ const OPERATORS: Readonly<Record<string, Operator>> = { "≤": "<=", "≥": ">="
 const FORM = /^([\w\s./()-]+?) *(<=?|>=?|==|≤|≥)(?![<>=]) *([^<>=\s].*)$/;
 const ACCEPTED = `${Object.keys(METRICS).join(", ")}; mean, p5, p50, p95, p99 or max; <, <=, >, >= or ==; a duration or a share`;
 
-/** Reads a threshold: what, over which statistic, how it compares, and with what. */
+/** Parses a threshold: a metric, an optional statistic, an operator and a limit. */
 export function parseThreshold(text: string): Parsed<Threshold> {
   const [, what = "", operator = "", limit = ""] = FORM.exec(text.trim().slice(0, 100)) ?? [];
   const known = MEASURED.get(alike(what.replace(/[()]/g, "")));
@@ -57,7 +61,7 @@ export function parseThreshold(text: string): Parsed<Threshold> {
   return { ...read, value: threshold(metric, statistic, compares, read.value) };
 }
 
-/** What can be measured, by all its writings: "ttr", "p95 ttr", "TTR p95". */
+/** Maps every spelling to its metric and statistic: "ttr", "p95 ttr", "TTR p95". */
 const MEASURED: ReadonlyMap<string, Pick<Threshold, "metric" | "statistic">> = new Map(
   (Object.keys(METRICS) as Metric[]).flatMap((metric) => [
     [alike(metric), { metric }] as const,
@@ -67,7 +71,7 @@ const MEASURED: ReadonlyMap<string, Pick<Threshold, "metric" | "statistic">> = n
   ]),
 );
 
-/** The threshold that an objective for the recovery time, in seconds, sets a drill. */
+/** Creates the drill threshold for a recovery time objective given in seconds. */
 export function rtoThreshold(rto: number, metric: "ttr" | "ttrClients" = "ttr"): Threshold {
   return threshold(metric, "p95", "<", rto);
 }
@@ -78,7 +82,7 @@ function threshold(metric: Metric, statistic: Statistic | undefined, operator: O
   return { expression, metric, ...(statistic && { statistic }), operator, limit };
 }
 
-/** Does a value keep a threshold? */
+/** Checks whether a value meets a threshold. */
 export function keeps(value: number, { operator, limit }: Threshold): boolean {
   switch (operator) {
     case "<":
@@ -94,17 +98,17 @@ export function keeps(value: number, { operator, limit }: Threshold): boolean {
   }
 }
 
-/** Is a greater value the worse one? */
+/** Checks whether greater values are worse under a threshold. */
 export const isUpperLimit = ({ operator, metric }: Threshold): boolean =>
   operator.startsWith("<") || (operator === "==" && metric !== "availability");
 
-/** A value in the unit of a metric, for people. */
+/** Formats a value in the unit of a threshold's metric. */
 export function metricText(metric: Metric, value: number): string {
   if (METRICS[metric] === "duration") return formatDuration(value);
   return formatShare(value).replace("%", " %");
 }
 
-/** A duration for people where that loses nothing, else seconds to the last digit. */
+/** Formats a duration in short form if that is exact, otherwise in seconds with all digits. */
 function limitText(limit: number): string {
   const short = formatDuration(limit).replace(" ", "");
   const read = parseDuration(short);

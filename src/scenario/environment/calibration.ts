@@ -3,7 +3,7 @@ import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js"
 import { block } from "../../input/document/fields.js";
 import { stretched } from "../../kernel/distributions/composite/stretched.js";
 
-/** A calibration factor lies between this and its inverse. */
+/** The largest calibration factor. Its inverse is the smallest. */
 export const MAX_CALIBRATION = 10_000;
 
 const factor = z
@@ -12,7 +12,7 @@ const factor = z
   .max(MAX_CALIBRATION)
   .optional();
 
-/** The scenario key that adjusts an environment to a service's own record. */
+/** Schema of `calibration:`, which adjusts an environment to a service's own outage history. */
 export const calibration = block({
   outageRate: factor.describe("Multiplies the rate of the environment's outages. Default: 1."),
   outageDuration: factor.describe("Multiplies their durations. Default: 1."),

@@ -4,9 +4,9 @@ import type { Assumption } from "../../input/presets/assumption.js";
 import type { Calibration } from "./calibration.js";
 import type { EnvironmentName } from "./environmentSchema.js";
 
-/** What surrounds a cluster or a stack, as far as its scenario does not describe that itself. */
+/** The environment of a cluster or stack: the sources of outages that its scenario does not describe itself. */
 export interface Environment {
-  /** As specified. Default: cloud for rented machines, otherwise datacenter. */
+  /** The environment's name. Default: cloud for rented machines, otherwise datacenter. */
   readonly name: EnvironmentName;
   /** True if the scenario names it, which makes it part of the model. Otherwise it counts only in the production forecast. */
   readonly isModeled: boolean;
@@ -18,15 +18,15 @@ export interface Environment {
   readonly simulatedCauses: readonly string[];
   /** The cluster with the environment's sites and partitions if they are not modeled, and without them if they are. No outages are added. */
   readonly otherSpec?: ClusterSpec | undefined;
-  /** The factors by which the scenario adjusts these outages to its own record. They are applied already. */
+  /** The factors that adjust these outages to the service's own history. They are already applied. */
   readonly calibration?: Calibration | undefined;
-  /** 90% of real services should lie within this factor of a forecast that rests on presets. */
+  /** 90% of real services should lie within this factor of a forecast that is based on presets. */
   readonly rangeFactor: number;
-  /** The presets behind `otherOutages`. Those of the model are among the scenario's assumptions. */
+  /** The presets behind `otherOutages`. The presets of modeled outages are listed in the scenario's assumptions. */
   readonly assumptions: readonly Assumption[];
 }
 
-/** For a scenario whose production forecast nobody reads. */
+/** The empty environment, for a scenario whose production forecast is not needed. */
 export const NO_ENVIRONMENT: Environment = {
   name: "none",
   isModeled: true,

@@ -11,7 +11,7 @@ import { calibration } from "./calibration.js";
 export const ENVIRONMENTS = ["cloud", "datacenter", "server-room", "none"] as const;
 export type EnvironmentName = (typeof ENVIRONMENTS)[number];
 
-/** What a team can do against outages that redundancy does not prevent, apart from how it releases. */
+/** Practices against outages that redundancy does not prevent, other than the release process. */
 const PRACTICES = ["on-call", "overload-protection", "dependency-fallbacks"] as const;
 export type Practice = (typeof PRACTICES)[number];
 
@@ -20,7 +20,7 @@ const environment = alsoCalled(z.enum(ENVIRONMENTS), {
   cloud: ["public cloud", "aws", "azure", "gcp"],
 });
 
-/** Reads how often a team deploys, per second: `20/month`, `5 deploys a day`, `weekly`. */
+/** Parses a deployment frequency into a rate per second: `20/month`, `5 deploys a day`, `weekly`. */
 function parseDeploys(text: string): Parsed<number> {
   if (/\/\s*m\s*$/i.test(text))
     return { message: `${quote(text)} could mean per minute or per month`, suggestion: `${text.trim()}onth` };

@@ -12,16 +12,16 @@ import { type Environment, NO_ENVIRONMENT } from "./environment.js";
 import { buildEnclosureOutage, buildTypicalOutage, TYPICAL_KINDS, type TypicalKind } from "./outages.js";
 import { listSites, placeInEnvironment, type Surroundings } from "./placement.js";
 
-/** An environment in the terms of the existing sections. */
+/** An environment, expressed in terms of the other scenario sections. */
 export interface Expansion {
   readonly environment: Environment;
-  /** The `sites:` and `network:` of the scenario with what the environment adds; a key is absent if that is nothing. */
+  /** The scenario's `sites:` and `network:` with the environment's additions. A key is absent if nothing is added. */
   readonly sections: Pick<Written, "sites" | "network">;
   /** The presets behind `modeledOutages`. */
   readonly assumptions: readonly Assumption[];
 }
 
-/** What has to be known of a scenario beyond its text. */
+/** Facts about a scenario that are derived and not in its text. */
 interface Subject {
   readonly nodes: number;
   readonly isStateful: boolean;
@@ -103,13 +103,13 @@ function listAdditions(written: Written, subject: Subject, name: Surroundings) {
   };
 }
 
-/** The failure domains of a stack: the shared ones, or else those of the service that has most. */
+/** Lists a stack's failure domains: the shared ones, or else those of the service that has the most. */
 function listStackSites({ stack }: Written, clusters: readonly Cluster[]): readonly WrittenDomain[] {
   const own = clusters.map(({ sites = [] }) => sites);
   return stack?.sites ?? own.reduce((most, sites) => (sites.length > most.length ? sites : most), []);
 }
 
-/** Does a cluster keep its data on one volume or array, of which the scenario says nothing? */
+/** Checks whether a cluster keeps its data on one volume or array that the scenario does not describe. */
 function hasUndescribedStorage(cluster: Cluster, isStatefulByDefault: boolean): boolean {
   const { design } = designsFor(cluster.architecture);
   const isStateful = cluster.state === undefined ? isStatefulByDefault : cluster.state === "stateful";
@@ -118,8 +118,9 @@ function hasUndescribedStorage(cluster: Cluster, isStatefulByDefault: boolean): 
 }
 
 /**
- * Can a partition that the scenario does not describe matter? It can in a pair, and where the scenario says how its nodes agree. Any other
- * cluster is taken to have a majority quorum, where a partition costs one more failover in several years.
+ * Checks whether an undescribed partition can matter. It can in a pair, and where the scenario specifies how nodes
+ * agree. Any other cluster is assumed to have a majority quorum, where partitions cost one extra failover in several
+ * years.
  */
 function isExposedToPartitions({ architecture, network, quorum, fencing }: Written, nodes: number): boolean {
   const { design } = designsFor(architecture);

@@ -18,7 +18,7 @@ export interface Team {
   readonly practices?: readonly Practice[] | undefined;
 }
 
-/** Builds an outage of the environment from its presets, as the team's way of working changes them. */
+/** Builds an outage of the environment from its presets, adjusted for the team's practices. */
 export function buildTypicalOutage(kind: TypicalKind, team: Team, defaults: Defaults): DisruptionSpec {
   const written = { kind, ...applyChanges(kind, team.changes, defaults), ...applyPractices(kind, team, defaults) };
   return { ...buildDisruption(written, { defaults, detection: immediate }), isOfEnvironment: true };

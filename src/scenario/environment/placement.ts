@@ -5,10 +5,10 @@ import { spansSites } from "../../cluster/traits.js";
 import type { Written } from "../schema.js";
 import type { EnvironmentName } from "./environmentSchema.js";
 
-/** An environment that adds something. */
+/** The name of any environment other than `none`. */
 export type Surroundings = Exclude<EnvironmentName, "none">;
 
-/** How wide each kind of failure domain is. */
+/** Ranks the kinds of failure domain by size. */
 const WIDTH: Readonly<Record<DomainKind, number>> = {
   host: 0,
   rack: 1,
@@ -19,11 +19,11 @@ const WIDTH: Readonly<Record<DomainKind, number>> = {
   region: 3,
 };
 
-/** A failure domain that every cluster in an environment is in. */
+/** A failure domain that contains every cluster in an environment. */
 export interface Enclosure {
   /** The cause under which its downtime is reported. */
   readonly cause: string;
-  /** The kind of domain whose presets it has. */
+  /** The kind of domain whose presets apply. */
   readonly kind: DomainKind;
   /** Kinds of domains and disruptions that describe the same failures, and so replace it. */
   readonly replacedBy: readonly string[];
@@ -53,7 +53,7 @@ export interface Placement {
   readonly enclosures: readonly Enclosure[];
   /** True if the nodes are in several zones (racks outside a cloud), which have separate networks. */
   readonly isSpread: boolean;
-  /** `sites:` with what the environment adds inside them; undefined if that is nothing. */
+  /** `sites:` with the domains that the environment adds inside them; undefined if it adds none. */
   readonly sites?: readonly WrittenDomain[] | undefined;
 }
 
@@ -78,7 +78,7 @@ export function placeInEnvironment(
   };
 }
 
-/** The sites of a cluster: its own, or the two that a multi-site design has by default, which are regions in a cloud. */
+/** Lists a cluster's sites: its own, or the default two of a multi-site design, which are regions in a cloud. */
 export function listSites(written: Written, design: Traits, nodes: number, environment: Surroundings): WrittenDomain[] {
   if (written.sites || !spansSites(design)) return written.sites ?? [];
   return twoSites(nodes).map((site) => (environment === "cloud" ? { ...site, kind: "region" } : site));

@@ -6,7 +6,7 @@ import { listOf, priceListName } from "./prices.js";
 
 const CLOUD = "cloud";
 
-/** What of a scenario takes a cloud, where its needs say that there is none (`constraints.cloud: false`). */
+/** Finds the parts of a scenario that require a cloud although `constraints.cloud` is false. */
 export function cloudFindings(written: Written, catalogue: Catalogue): Finding[] {
   const { platforms = [], repairContracts = [], cloud } = written.needs?.constraints ?? {};
   if (cloud !== false) return [];

@@ -1,15 +1,15 @@
 import { YEAR } from "../../input/units/time.js";
 import { log1p, pow } from "../../kernel/math/maths.js";
 
-/** Demand over the years. */
+/** Demand that grows or shrinks at a constant yearly rate. */
 export interface DemandCurve {
-  /** At the busiest time of this year, a second. */
+  /** This year's peak demand, per second. */
   readonly now: number;
-  /** Growth a year, as a share of the year before; above −1. */
+  /** Yearly growth as a fraction of the previous year's demand; greater than −1. */
   readonly growth: number;
 }
 
-/** The curve of a service: its demand, raised to its busiest hour of its busiest season. */
+/** Builds a service's demand curve, scaled to the busiest hour of its busiest season. */
 export const curveOf = (service: {
   readonly demand: number;
   readonly growth?: number | undefined;
@@ -20,15 +20,15 @@ export const curveOf = (service: {
   growth: service.growth ?? 0,
 });
 
-/** The demand after so many seconds: now · (1 + growth)^years. */
+/** Returns the demand after a number of seconds: now · (1 + growth)^years. */
 export const demandAfter = ({ now, growth }: DemandCurve, seconds: number): number =>
   growth === 0 ? now : now * pow(1 + growth, seconds / YEAR);
 
-/** The most that is asked until then: what shrinks is busiest now. */
+/** Returns the highest demand within a horizon. Shrinking demand peaks at the start. */
 export const busiest = (curve: DemandCurve, horizon: number): number =>
   Math.max(curve.now, demandAfter(curve, horizon));
 
-/** Seconds until the demand has risen to this; 0 when it is there, infinite when it never will be. */
+/** Returns the seconds until demand reaches a given value: 0 if it already has, infinity if it never will. */
 export function reachedAfter({ now, growth }: DemandCurve, demand: number): number {
   if (demand <= now) return 0;
   return growth <= 0 ? Number.POSITIVE_INFINITY : (YEAR * log1p(demand / now - 1)) / log1p(growth);

@@ -8,7 +8,7 @@ const HOURS = 24;
 const DAYS = 7;
 const MONTHS = 12;
 
-/** Counted from what stands still in an outage; every part is added. */
+/** A downtime cost itemized by what an outage halts. The items are added. */
 const counted = block({
   flat: moneyRate.optional().describe("At any time: $100/min."),
   busy: block({
@@ -47,7 +47,10 @@ const counted = block({
 
 type Counted = z.output<typeof counted>;
 
-/** What an outage costs: an amount per time, or counted from revenue, staff and orders, and growing the longer it lasts. */
+/**
+ * Schema of `downtimeCostSchema`: an amount per unit of time, or items for revenue, staff and orders, optionally rising
+ * as an outage lasts.
+ */
 export const downtimeCost = z
   .union([
     moneyRate,
@@ -78,23 +81,26 @@ export const downtimeCost = z
       "and what it costs once it has lasted: {flat: $100/min, after: {1h: $500/min}}.",
   );
 
-/** Of whom nothing is told: 52 weeks of 40 h. */
+/** The default working week, giving 52 weeks of 40 hours. */
 const WEEK = { hours: 8, days: 5 };
 const PAID_DAYS = (52 * WEEK.days) / 365.25;
 
-/** Outages come at any hour, and only those at work cost by the hour: the share of all time that is paid for. */
+/**
+ * Returns the share of all time that staff are paid for. Outages occur at any hour, but hourly staff cost money only
+ * while at work.
+ */
 function shareAtWork({ each, hours = WEEK.hours, days }: NonNullable<Counted["staff"]>): number {
   if (each.paidBy === "calendar") return 1;
   const ofDays = days === undefined ? PAID_DAYS : days / DAYS;
   return each.paidBy === "day" ? ofDays : ofDays * (hours / HOURS);
 }
 
-/** One part of the cost of downtime: its average over the hours of a year, and when it is incurred. */
+/** One item of the cost of downtime: its average over the hours of a year, and when it is incurred. */
 interface CostPart extends MoneyRate {
   readonly when?: Omit<PriceWindow, "share"> | "with demand";
 }
 
-/** Money a second of each part, on average over the hours of a year. */
+/** Lists each item's cost per second, averaged over the hours of a year. */
 function ratesOf({ flat, busy, revenue, staff, orders }: Counted): CostPart[] {
   const parts: CostPart[] = flat ? [flat] : [];
   const add = ({ currency }: { currency: string }, perSecond: number, when: NonNullable<CostPart["when"]>) =>
@@ -118,7 +124,7 @@ function ratesOf({ flat, busy, revenue, staff, orders }: Counted): CostPart[] {
   return parts;
 }
 
-/** Describes how the sum of the parts varies over time; undefined if it does not. */
+/** Describes how the sum of the items varies over time; undefined if it does not. */
 function describeProfile(parts: readonly CostPart[], average: number): PriceProfile | undefined {
   const windows = parts.flatMap(({ perSecond, when }) =>
     typeof when === "object" ? [{ ...when, share: perSecond / average }] : [],

@@ -9,8 +9,9 @@ import { parseShare } from "../../input/units/share.js";
 import { YEAR } from "../../input/units/time.js";
 
 /**
- * Reads an expected figure into the unit figures are printed in. A duration becomes seconds, a rate (`1.96e-5/h`)
- * events a year, money an amount and money per time an amount a year, a share a ratio; a bare number stays as it is.
+ * Parses an expected value into the unit that metrics are printed in. A duration becomes seconds, a rate (`1.96e-5/h`)
+ * events per year, money an amount, a money rate an amount per year, and a share a fraction. A bare number is
+ * unchanged.
  */
 export function parseFigure(text: string): Parsed<number> {
   if (/^[+-]?[\d.]+([eE][+-]?\d+)?$/.test(text) && Number.isFinite(Number(text))) return { value: Number(text) };
@@ -31,7 +32,7 @@ const as =
     return "value" in found ? { value: figure(found.value) } : found;
   };
 
-/** The end of a range; `unlimited` is +Infinity. */
+/** One bound of a range; `unlimited` is +Infinity. */
 const end = quantity(
   (text): Parsed<number> => (text === "unlimited" ? { value: Number.POSITIVE_INFINITY } : parseFigure(text)),
   "figure",
@@ -41,7 +42,7 @@ const end = quantity(
 
 const figureValue = quantity(parseFigure, "figure", ["string", "number"], "276.26s");
 
-/** One entry of `expect:`. */
+/** Schema of one entry of `expect:`. */
 export const expectation = block({
   figure: z.string().min(1).describe("The figure's path in --json: mission.downtime."),
   value: figureValue
@@ -69,12 +70,12 @@ export const expectation = block({
 
 export type WrittenExpectation = z.output<typeof expectation>;
 
-/** A figure the program must reproduce; its value in the unit figures are printed in. */
+/** A metric value that the program must reproduce, in the unit that metrics are printed in. */
 export interface Expectation {
   readonly figure: string;
   readonly value?: number | undefined;
   readonly equals?: string | undefined;
-  /** Least and greatest; the latter may be +Infinity. */
+  /** The lower and upper bound; the upper one may be +Infinity. */
   readonly between?: readonly [low: number, high: number] | undefined;
   readonly within?: { readonly relative?: number | undefined; readonly absolute?: number | undefined } | undefined;
   readonly source?: string | undefined;

@@ -2,9 +2,9 @@ import type { PriceProfile } from "../../cluster/demands/priceProfile.js";
 import { parseDuration } from "../../input/units/duration.js";
 import type { MoneyRate } from "../../input/units/money.js";
 
-/** What an outage costs each second: from its beginning on, and more once it has lasted for long. */
+/** The cost of an outage per second: an initial rate, and higher rates once the outage has lasted long. */
 export interface DowntimeCost extends MoneyRate {
-  /** Soonest first, each in place of what was before, and dearer; absent: it stays the same. */
+  /** Higher rates in time order, each replacing the previous one. Absent if the rate is constant. */
   readonly later?: readonly Later[] | undefined;
   /** How the price varies around its average, `perSecond`; absent if it is the same at any hour. */
   readonly profile?: PriceProfile | undefined;
@@ -16,7 +16,7 @@ interface Later {
   readonly perSecond: number;
 }
 
-/** Money that an outage of so many seconds costs beyond what it would if every second cost as much as the first. */
+/** Returns how much more an outage of this length costs than it would at the initial rate. */
 export function dearerBy({ perSecond, later = [] }: DowntimeCost, seconds: number): number {
   let before = perSecond;
   let more = 0;
@@ -27,10 +27,10 @@ export function dearerBy({ perSecond, later = [] }: DowntimeCost, seconds: numbe
   return more;
 }
 
-/** Money for the first second that costs anything. */
+/** Returns the cost per second of the first stretch of an outage that costs anything. */
 export const firstPrice = ({ perSecond, later = [] }: DowntimeCost): number => perSecond || (later[0]?.perSecond ?? 0);
 
-/** Why steps of a cost say nothing, or not the same as others; `at` is the step. */
+/** An invalid or inconsistent step of an escalating cost. `at` is the step's key. */
 export interface StepProblem {
   readonly at: string;
   readonly message: string;
@@ -38,8 +38,8 @@ export interface StepProblem {
 }
 
 /**
- * A cost that begins with `start` (undefined: with what is said of 0s, else with nothing) and goes on in steps, each a duration and what a
- * second costs from there on.
+ * Builds an escalating cost from steps, each a duration and the rate from then on. The initial rate is `start`; if that
+ * is undefined, it is the step at 0s, or else zero.
  */
 export function growing(
   start: number | undefined,

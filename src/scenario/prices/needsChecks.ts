@@ -4,7 +4,7 @@ import { impossibleOf } from "../../objectives/registry.js";
 import type { Written } from "../schema.js";
 import { sitesFindings } from "./sitesNeeded.js";
 
-/** Needs that nothing could ever meet, whatever is bought: a plan would look for it in vain. */
+/** Finds requirements that no design could ever meet, so that a plan does not search in vain. */
 export function needsFindings(written: Written): Finding[] {
   const { needs = {}, recovery, service: stated } = written;
   const { objectives = {}, constraints = {}, budget } = needs;

@@ -58,7 +58,7 @@ const today = block({
     .describe("What else a plan tells it by, in the plan's words: a witness; in 2 regions, synchronous copy."),
 }).describe("What there is now: a plan says whether that does, and what is the least to change.");
 
-/** What a plan is asked for: `needs:`. */
+/** Schema of `needs:`, the requirements for a plan. */
 export const needs = block({
   services: z.array(service).min(1).optional().describe("What has to run; one service unless told."),
   thorough: z

@@ -6,7 +6,7 @@ import { block, crews, moneyRate } from "../../input/document/fields.js";
 import { type Catalogue, namesUnder, type Preset } from "../../input/presets/presets.js";
 import { getOrCompute } from "../../kernel/remembered.js";
 
-/** The contract that others are like unless they say. */
+/** The contract that a custom contract is based on by default. */
 const USUAL = "next-business-day";
 
 const ownContract = block({
@@ -18,18 +18,19 @@ const ownContract = block({
   per: z.enum(["node", "cluster"]).optional().describe("What that is paid for; each node unless told."),
 });
 
-/** `repairContracts:` of a scenario. */
+/** Schema of a scenario's `repairContracts:`. */
 export const ownContracts = z
   .record(z.string().min(1), ownContract)
   .describe(
     "Repair contracts of your own beside the presets, for repairContract and for a plan to choose from: {gold: {repair: 6h, price: $1500/y}}.",
   );
 
-/** One catalogue for one text of contracts: a plan reads the same ones for hundreds of designs. */
+/** Caches one catalog per set of custom contracts: a plan parses the same ones for hundreds of designs. */
 const known = new WeakMap<Catalogue, Map<string, Catalogue>>();
 
 /**
- * The presets, with the repair contracts that a document describes among them. What is malformed there is left out: its findings say so.
+ * Extends a catalog with the repair contracts that a document defines. Malformed contracts are ignored here; validation
+ * reports them.
  */
 export function withOwnContracts(catalogue: Catalogue, data: unknown): Catalogue {
   const written = (data as { repairContracts?: unknown } | undefined)?.repairContracts;
@@ -39,7 +40,7 @@ export function withOwnContracts(catalogue: Catalogue, data: unknown): Catalogue
   return getOrCompute(found, JSON.stringify(written), () => contracts.reduce(withContract, catalogue));
 }
 
-/** The same catalogue with one more contract, or another in its place: what it says, and for the rest what the one it is like does. */
+/** Adds or replaces one contract in a catalog. Fields that it omits come from the contract it is based on (`like`). */
 function withContract({ presets }: Catalogue, [name, contract]: [string, z.input<typeof ownContract>]): Catalogue {
   const { repair, per = "node", ...others } = contract;
   const like = [contract.like, name].find((one) => presets.has(`repair.${one}.law`)) ?? USUAL;
@@ -56,7 +57,7 @@ function withContract({ presets }: Catalogue, [name, contract]: [string, z.input
   return { presets: new Map([...presets, ...its.map((preset) => [preset.id, preset] as const)]) };
 }
 
-/** A contract that is like none there is. */
+/** Finds custom contracts whose `like` names an unknown contract. */
 export function ownContractFindings(written: z.output<typeof ownContracts> = {}, catalogue: Catalogue): Finding[] {
   const names = namesUnder(catalogue, "repair");
   return Object.entries(written).flatMap(([name, { like }]) =>

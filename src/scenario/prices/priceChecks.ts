@@ -22,7 +22,10 @@ import { type PriceValue, rateText } from "./pricesSchema.js";
 
 const EXAMPLE: Readonly<Record<Price["unit"], string>> = { money: "$9000", "money/year": "$500/y", seconds: "5y" };
 
-/** Price lists nobody knows, prices of the wrong kind, money in another currency than the list's, and repairs of what was not bought. */
+/**
+ * Finds unknown price lists, prices in the wrong unit, amounts in a currency other than the list's, and repair
+ * contracts that do not match the list.
+ */
 export function priceFindings(written: Written, catalogue: Catalogue): Finding[] {
   const usual = String(presetOf(catalogue, "operations.prices").value);
   const { prices, repairContract = "", needs: { prices: several = [] } = {} } = written;
@@ -42,7 +45,7 @@ export function priceFindings(written: Written, catalogue: Catalogue): Finding[]
   ];
 }
 
-/** A price list that is named counts for nothing where no contract to consider goes with it. */
+/** Rejects a named price list that matches none of the allowed repair contracts. */
 function constraintFindings({ needs }: Written, named: readonly GivenPrices[], catalogue: Catalogue): Finding[] {
   const path = ["needs", "constraints", "repairContracts", 0];
   return named.flatMap((list) => {
@@ -62,11 +65,11 @@ function listFindings(given: GivenPrices, path: readonly PathPart[], usual: stri
   return changesOf(given).flatMap(([item, value]) => kindFindings([...path, item], item, value, name, catalogue));
 }
 
-/** What is said in place of a list's own prices. */
+/** Lists the prices that override those of the list. */
 const changesOf = (given: GivenPrices): [string, PriceValue][] =>
   typeof given === "string" ? [] : Object.entries(given).filter(([item]) => item !== LIKE);
 
-/** Lists to choose from are of one currency and differ, and each brings its own repairs. */
+/** Checks that alternative price lists are distinct, share one currency, and each supply their own repair times. */
 function severalFindings(
   { repair }: Written,
   several: readonly GivenPrices[],
@@ -85,7 +88,10 @@ function severalFindings(
   });
 }
 
-/** Nobody comes to mend a rented machine, and none of one's own is replaced by another one at once. */
+/**
+ * Checks that a contract matches the price list: no technician repairs a rented machine, and an owned one is not
+ * replaced instantly.
+ */
 function repairFindings(path: PathPart[], contract: string, given: GivenPrices, catalogue: Catalogue): Finding[] {
   const list = priceListName(given)!;
   const own = listOf(catalogue, contract);
@@ -116,7 +122,7 @@ function kindFindings(
   return [{ path, message: `is not of the kind this price has (such as ${EXAMPLE[unit]})` }];
 }
 
-/** Money in two currencies cannot be added. */
+/** Checks that all amounts are in the price list's currency, since they are added together. */
 function currencyFindings(written: Written, currency: string): Finding[] {
   const sums: [PathPart[], unknown][] = [
     [["downtimeCost"], written.downtimeCost],

@@ -7,14 +7,17 @@ import { YEAR } from "../../input/units/time.js";
 import type { Contract, Price, PriceList } from "../scenario.js";
 import type { PriceValue } from "./pricesSchema.js";
 
-/** What a scenario says about prices: the name of a list, or changes to one. */
+/** A scenario's `prices:`: the name of a price list, or overrides to one. */
 export type GivenPrices = string | Readonly<Record<string, PriceValue>>;
 
-/** Keys of a `prices` block that are no prices. */
+/** The keys of a `prices` block that are not prices. */
 export const LIKE = "like";
 export const EXCHANGE = "exchange";
 
-/** The price list a scenario names, with the prices it changes, in one currency. @throws Error when a preset is not a price. */
+/**
+ * Resolves the price list that a scenario names, with its overrides applied and in one currency.
+ * @throws Error if a preset is not a price.
+ */
 export function priceListOf(catalogue: Catalogue, given: GivenPrices): PriceList {
   const name = priceListName(given) ?? "";
   const items = namesUnder(catalogue, `prices.${name}`).map((item) => {
@@ -23,19 +26,22 @@ export function priceListOf(catalogue: Catalogue, given: GivenPrices): PriceList
   return { name, currency: currencyOfList(catalogue, given), items: Object.fromEntries(items) };
 }
 
-/** The price in force: what the scenario says, else what is listed. */
+/** Returns the scenario's own price for an item if it gives one, otherwise the listed price. */
 function priceNow(item: string, listed: Price, given: GivenPrices): Price {
   const own = typeof given === "string" ? undefined : given[item];
   return own === undefined ? listed : { ...listed, ...amountOf(own), grade: "given", source: "the scenario" };
 }
 
-/** The list that `prices:` names: `own-hardware`, or `like` of a block. */
+/** Returns the name of the list that `prices:` refers to, directly (`own-hardware`) or through `like`. */
 export function priceListName(given: GivenPrices): string | undefined {
   const like = typeof given === "string" ? given : given[LIKE];
   return typeof like === "string" ? like : undefined;
 }
 
-/** The currency everything in a scenario must be in: the one the list is exchanged into, else its own. */
+/**
+ * Returns the currency that all amounts in a scenario must use: the one the list is converted to, otherwise the list's
+ * own.
+ */
 export function currencyOfList(catalogue: Catalogue, given: GivenPrices): string {
   const into = typeof given === "object" ? currencyOf(given[EXCHANGE]) : undefined;
   if (into !== undefined) return into;
@@ -47,24 +53,26 @@ export function currencyOfList(catalogue: Catalogue, given: GivenPrices): string
   return "USD";
 }
 
-/** What a price list says by this name: one of its own prices, or that of a repair contract. */
+/**
+ * Returns the preset for an item of a price list, which is either one of its prices or the price of a repair contract.
+ */
 export const pricePreset = (catalogue: Catalogue, list: string, item: string): Preset =>
   presetOf(catalogue, contractsOf(catalogue, list).includes(item) ? `repair.${item}.price` : `prices.${list}.${item}`);
 
-/** The repair contracts that go with a price list: nobody comes to mend a rented machine. */
+/** Lists the repair contracts that match a price list. For example, no technician repairs a rented machine. */
 export const contractsOf = (catalogue: Catalogue, list: string): string[] =>
   namesUnder(catalogue, "repair").filter((name) => (listOf(catalogue, name) ?? list) === list);
 
-/** The price list that a repair contract goes with; undefined: any. */
+/** Returns the price list that a repair contract belongs to; undefined if it fits any. */
 export function listOf(catalogue: Catalogue, contract: string): string | undefined {
   const list = catalogue.presets.get(`repair.${contract}.prices`)?.value;
   return list === undefined ? undefined : String(list);
 }
 
 /**
- * The contract of this name with its price, in the currency of the price list. Its preset is for
- * the server of that list; to have one mended that costs twice as much, or to keep another on the
- * shelf, costs twice as much too; one that is there and costs nothing more is mended as usual.
+ * Resolves a repair contract and its price in the price list's currency. The preset price is for the list's server and
+ * scales with the server's price: repairing or stocking a server that costs twice as much also costs double. A server
+ * priced at zero (already owned) gets the preset price.
  */
 export function contractOf(catalogue: Catalogue, name: string, given: GivenPrices): Contract {
   const list = listOf(catalogue, name) ?? "";
@@ -78,21 +86,24 @@ export function contractOf(catalogue: Catalogue, name: string, given: GivenPrice
   return { name, price: { ...price, amount: price.amount * (server / usual.amount) }, risesWithServer };
 }
 
-/** A preset as a price. @throws Error when its value is neither money, money per time nor a duration. */
+/**
+ * Converts a preset to a price.
+ * @throws Error if its value is not money, money per time or a duration.
+ */
 export function priceOf({ id, value, per = "cluster", grade, source }: Preset): Price {
   const read = priceValue(value);
   if (read === undefined) throw new Error(`the preset "${id}" is not a price`);
   return { ...amountOf(read), per, grade, source };
 }
 
-/** Money, money per time or seconds; undefined when the text is none of them. */
+/** Parses money, money per time or a duration; undefined if the text is none of them. */
 function priceValue(value: unknown): Exclude<PriceValue, string> | undefined {
   const text = String(value);
   const read = firstOf<Exclude<PriceValue, string>>(text, [parseMoney, parseMoneyRate, parseDuration]);
   return "value" in read ? read.value : undefined;
 }
 
-/** A listed price in the currency of the scenario. */
+/** Converts a listed price to the scenario's currency. */
 function exchanged(preset: Preset, given: GivenPrices): Price {
   const price = priceOf(preset);
   const rate = typeof given === "object" ? given[EXCHANGE] : undefined;
@@ -100,7 +111,10 @@ function exchanged(preset: Preset, given: GivenPrices): Price {
   return { ...price, amount: price.amount * rate.amount };
 }
 
-/** A price's amount and unit: money, money a year, or seconds. @throws Error for a word: checks refuse it before. */
+/**
+ * Returns a price's amount and unit: money, money per year, or seconds.
+ * @throws Error for a list name, which validation has rejected earlier.
+ */
 export function amountOf(value: PriceValue): Pick<Price, "amount" | "unit"> {
   if (typeof value === "number") return { amount: value, unit: "seconds" };
   if (typeof value === "string") throw new Error(`"${value}" passed as a price`);
@@ -108,7 +122,7 @@ export function amountOf(value: PriceValue): Pick<Price, "amount" | "unit"> {
   return { amount: value.perSecond * YEAR, unit: "money/year" };
 }
 
-/** The currency of a sum of money, or undefined for anything else. */
+/** Returns the currency of an amount of money, or undefined for any other value. */
 export function currencyOf(value: unknown): string | undefined {
   return typeof value === "object" && value !== null && "currency" in value ? String(value.currency) : undefined;
 }

@@ -14,11 +14,11 @@ import { firstOf, type Parsed } from "../../input/units/quantity.js";
 
 export type PriceValue = string | number | Money | MoneyRate | MoneyPerTerabyte;
 
-/** Roughly what a dollar is, so that what is tried has the right size; no figure comes from it. */
+/** Rough exchange rates, used only to give suggestions the right magnitude. No result depends on them. */
 const OF_A_DOLLAR: Readonly<Record<string, number>> = { EUR: 0.9, GBP: 0.75, JPY: 150, INR: 85 };
 export const rateText = (currency: string): string => `${OF_A_DOLLAR[currency] ?? 1} ${currency}`;
 
-/** Reads a price, or the name of a list: `$9000`, `$500/y`, `$0.08/GB-month`, `5y`, `cloud`. */
+/** Parses a price or the name of a list: `$9000`, `$500/y`, `$0.08/GB-month`, `5y`, `cloud`. */
 function parsePrice(text: string): Parsed<PriceValue> {
   if (/^[a-z][a-z-]*$/.test(text)) return { value: text };
   const read = firstOf<PriceValue>(text, [parseMoneyPerData, parseMoney, parseMoneyRate, parseDuration]);
@@ -30,8 +30,8 @@ function parsePrice(text: string): Parsed<PriceValue> {
   return { message: `${quote(text)} is not a price (such as $9000, $500/y, $0.08/GB-month)` };
 }
 
-/** A price, or the name of the list it changes. */
+/** Schema of a price, or of the name of the base list. */
 const price = quantity(parsePrice, "price", "string", "$500/y");
 
-/** A price list: its name, or changes to one. */
+/** Schema of a price list: its name, or overrides to one. */
 export const prices = z.union([z.string(), z.record(z.string(), price)]);

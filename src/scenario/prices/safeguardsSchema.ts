@@ -24,7 +24,9 @@ export const safeguards = block({
 
 export type SafeguardNeeds = z.output<typeof safeguards>;
 
-/** Whether `needs.safeguards` explicitly requires a safeguard. The scenario that a plan writes always says so. */
+/**
+ * Checks whether `needs.safeguards` explicitly requires a safeguard. A scenario written by a plan is always explicit.
+ */
 export function requiresSafeguard(needs: SafeguardNeeds | undefined, safeguard: Safeguard): boolean {
   return needs?.required === true && !needs.waive?.includes(safeguard);
 }

@@ -5,10 +5,10 @@ import { block, count, distance } from "../../input/document/fields.js";
 import { said } from "../../input/format/said.js";
 import { latency } from "../../objectives/latency.js";
 
-/** Of places to choose from a plan combines so many; the first is where the others are measured from. */
+/** The maximum number of candidate sites besides the first, from which distances are measured. */
 const MOST_OTHERS = 7;
 
-/** Where a plan may put nodes: `needs.sites`. Regions, zones and sites of one's own are all sites here. */
+/** Schema of `needs.sites`: where a plan may put nodes. Regions, zones and owned sites all count as sites. */
 export const sitesNeeded = block({
   max: count.max(100).optional().describe("Most sites (regions, zones, sites of your own) with nodes; 1 = one only."),
   distances: z
@@ -26,7 +26,7 @@ export const sitesNeeded = block({
 
 type SitesNeeded = z.output<typeof sitesNeeded>;
 
-/** What else of a scenario says something of the same. */
+/** The fields of a raw scenario that overlap with `needs.sites`. */
 interface Document {
   readonly needs?: { readonly sites?: SitesNeeded | undefined } | undefined;
   readonly sites?: readonly WrittenDomain[] | undefined;
@@ -35,7 +35,7 @@ interface Document {
     | undefined;
 }
 
-/** Sites that contradict one another, or those that the scenario lists. */
+/** Finds site requirements that contradict each other or the sites that the scenario lists. */
 export function sitesFindings({ needs, sites: listed, replication = {} }: Document): Finding[] {
   const { sites: asked = {} } = needs ?? {};
   return [...contradictions(asked), ...(listed ? listedFindings(asked, listed) : []), ...saidTwice(asked, replication)];
@@ -75,7 +75,7 @@ function listedFindings({ max, distances }: SitesNeeded, listed: readonly Writte
     distances &&
       distances.length !== others &&
       at("distances", `says how far ${distances.length} are from the first, but sites: lists ${names}`),
-    // What lies within one another stays where it is written.
+    // Nodes in nested domains stay where the scenario puts them.
     isNested &&
       max !== undefined &&
       held > max &&

@@ -5,15 +5,19 @@ import { parseRatio } from "../../input/units/share.js";
 import { YEAR } from "../../input/units/time.js";
 
 /**
- * What customers are paid back of their fee for a period in which the service was less available than promised, in steps as cloud providers
- * have them: https://aws.amazon.com/compute/sla/ pays back 10 % below 99.99 %, 30 % below 99 %, and all of it below 95 %.
+ * The share of their fee that customers get back for a period in which availability was lower than promised. It is
+ * tiered, as at cloud providers: https://aws.amazon.com/compute/sla/ credits 10% below 99.99%, 30% below 99%, and 100%
+ * below 95%.
  */
 export interface SlaCredit {
-  /** What they pay for all services. */
+  /** What customers pay for all services. */
   readonly fee: MoneyRate;
-  /** Seconds of a period. */
+  /** The length of a billing period in seconds. */
   readonly period: number;
-  /** Shares of the fee that more than so many seconds of downtime in a period cost; those for the least downtime first. */
+  /**
+   * The tiers in order of increasing downtime: more than `down` seconds in a period costs the share `credit` of the
+   * fee.
+   */
   readonly steps: readonly Step[];
 }
 
@@ -22,10 +26,10 @@ interface Step {
   readonly credit: number;
 }
 
-/** Months are a twelfth of a year, as those of money are. */
+/** A month is a twelfth of a year, as in money rates. */
 const PERIODS = { month: YEAR / 12, year: YEAR } as const;
 
-/** Money back for one period with so many seconds of downtime. */
+/** Returns the credit owed for one period with the given seconds of downtime. */
 export const creditFor = ({ fee, period, steps }: SlaCredit, seconds: number): number =>
   fee.perSecond * period * (steps.findLast(({ down }) => seconds > down)?.credit ?? 0);
 
@@ -37,7 +41,7 @@ const asWritten = block({
   each: z.enum(["month", "year"]).optional().describe("What the availability is taken of; month unless told."),
 });
 
-/** `slaCredit:` of a scenario and of needs. */
+/** Schema of `slaCredit:`, in a scenario and under `needs`. */
 export const slaCredit = asWritten
   .transform(({ fee, below, each = "month" }, context): SlaCredit => {
     const period = PERIODS[each];

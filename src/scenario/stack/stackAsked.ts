@@ -7,7 +7,7 @@ import type { Member, Scenario, StackSpec } from "../scenario.js";
 import type { Written } from "../schema.js";
 import type { WrittenDependency, WrittenService, WrittenStack } from "./stackSchema.js";
 
-/** What is said of clusters beside the stack holds for each of them that does not say otherwise. */
+/** Cluster keys that can be given next to `stack:`, as defaults for every cluster in it. */
 export const COMMON = [
   "node",
   "detection",
@@ -26,27 +26,30 @@ export const COMMON = [
   "disruptions",
 ] as const satisfies readonly (keyof Written)[];
 
-/** What a scenario is asked with, whatever it is about. */
+/** Keys that describe the run and apply to every service. */
 const ASKED = ["horizon", "warmup", "seed", "prices"] as const satisfies readonly (keyof Written)[];
 
-/** The scenario that a cluster of the stack would be if it stood alone. */
+/** Returns the standalone raw scenario for one cluster of a stack. */
 export function scenarioOfService(written: Written, name: string, service: WrittenService): Written {
   const { availability, outage, dependsOn, in: places, ...cluster } = service;
   const sites = places && { ...counted(places), sites: placed(written.stack?.sites ?? [], places, cluster.nodes ?? 0) };
   const shared = [...COMMON, ...ASKED].filter((key) => !(key === "node" && cluster.nodeClasses));
   const common = Object.fromEntries(shared.flatMap((key) => (key in written ? [[key, written[key]]] : [])));
-  // The environment surrounds the stack once, not each of its services.
+  // The environment applies once to the stack, not to each service.
   const isRented = written.environment === "cloud" && (cluster.repairContract ?? written.repairContract) === undefined;
   return { title: name, environment: "none", ...(isRented && { prices: "cloud" }), ...common, ...sites, ...cluster };
 }
 
-/** As many nodes as a service has in all places; where it names only these, it says how many itself. */
+/**
+ * Returns a service's total node count if `in` gives counts per site. If `in` is a list of names, the service specifies
+ * `nodes` itself.
+ */
 const counted = (places: NonNullable<WrittenService["in"]>): { nodes?: number } =>
   Array.isArray(places) ? {} : { nodes: Object.values(places).reduce((sum, inOne) => sum + inOne, 0) };
 
 /**
- * The domains of a stack in which a service is, with its nodes in each: as said, or spread evenly, the first having one more. Those around
- * them are kept; they stand in the order in which the service names what is in them.
+ * Returns the stack's failure domains that hold a service, with its node count in each: as given, or spread evenly with
+ * the remainder in the first ones. Enclosing domains are kept, in the order in which the service names their contents.
  */
 function placed(
   sites: readonly WrittenDomain[],
@@ -77,18 +80,18 @@ interface Kept {
 
 const only = ({ domain }: Kept): WrittenDomain => domain;
 
-/** A service that says something of a cluster of its own. */
+/** Checks whether a service of a stack describes a cluster of its own. */
 export const isCluster = ({ availability, outage, dependsOn, in: _, ...cluster }: WrittenService): boolean =>
   Object.keys(cluster).length > 0;
 
-/** The names that a dependency has, and how many of them are needed. */
+/** Returns the service names in a dependency, and how many of them must be up. */
 export function namedBy(dependency: WrittenDependency): { names: readonly string[]; need: number } {
   if (typeof dependency === "string") return { names: [dependency], need: 1 };
   const { name, anyOf, need = 1 } = dependency;
   return { names: anyOf ?? [name ?? ""], need };
 }
 
-/** The names of those that users see: as said, or those that no other service depends on. */
+/** Lists the services that users see: those in `usersSee`, or else those that no other service depends on. */
 export function seenBy({ services, usersSee }: WrittenStack): readonly string[] {
   if (usersSee !== undefined) return [usersSee].flat();
   const needed = new Set(
@@ -97,7 +100,7 @@ export function seenBy({ services, usersSee }: WrittenStack): readonly string[] 
   return Object.keys(services).filter((name) => !needed.has(name));
 }
 
-/** The stack of a scenario that passed its checks. */
+/** Resolves the stack of a validated scenario, filling in defaults. */
 export function stackOf(
   written: Written,
   stack: WrittenStack,

@@ -13,14 +13,14 @@ import {
   type WrittenStack,
 } from "./stackSchema.js";
 
-/** Said where a stack is given and a cluster is asked for. */
+/** The error for a stack given to a command that needs a single cluster. */
 export const NOT_ONE_CLUSTER: Finding = {
   path: ["stack"],
   message: "is answered by run and solve, and held to its expectations by verify; this asks for one cluster",
   at: "key",
 };
 
-/** Of a scenario with a stack, what is asked of it as a whole; all else is said of one cluster. */
+/** The top-level keys allowed in a scenario with a stack. All other keys describe one cluster. */
 export const OF_THE_WHOLE: readonly string[] = [
   ...["stack", "$schema", "title", "description", "horizon", "warmup", "seed", "objectives", "prices", "expect"],
   ...["environment", "changes", "practices", "calibration", "downtimeCost", "slaCredit", "slo"],
@@ -29,12 +29,12 @@ export const OF_THE_WHOLE: readonly string[] = [
 
 const OF_ONE_CLUSTER = "is asked of one cluster, not of a stack: run the service alone";
 
-/** What more than being up is asked of one service: it would stand still with all that this one depends on as well. */
+/** Workload keys, which a stack does not support: the work would also stop whenever a dependency is down. */
 const WORK = ["stream", "batch", "requests", "pattern"] as const satisfies readonly (keyof WrittenService)[];
 
 /**
- * What is wrong with a stack, and with each of its clusters.
- * @param check what is wrong with a scenario of one cluster.
+ * Finds errors in a stack and in each of its clusters.
+ * @param check finds the errors in a single-cluster scenario.
  */
 export function stackFindings(written: Written, stack: WrittenStack, check: (alone: Written) => Finding[]): Finding[] {
   const services = Object.entries(stack.services);
@@ -55,7 +55,9 @@ export function stackFindings(written: Written, stack: WrittenStack, check: (alo
 
 type Known = (path: readonly PathPart[], name: string) => Finding[];
 
-/** Finds names that no service has, as many as are told: to find what was meant takes a look at all. */
+/**
+ * Creates a check for unknown service names. It stops at `MAX_PROBLEMS`, because each suggestion searches all names.
+ */
 function knownAmong(names: readonly string[]): Known {
   const all = new Set(names);
   let told = 0;
@@ -114,13 +116,13 @@ function serviceFindings(
   const isOwn = ([key = ""]: readonly PathPart[]) => key in service || !(key in written);
   return check(scenarioOfService(written, name, service)).map((finding) => {
     if (!isOwn(finding.path)) return finding;
-    // Where it is comes from the stack's sites; how many nodes are where is what the service says.
+    // The sites come from the stack, so report the error at the service's `in`, which says how many nodes are where.
     const own = service.in && finding.path[0] === "sites" ? ["in"] : finding.path;
     return { ...finding, path: [...path, ...own] };
   });
 }
 
-/** A service that is in places which do not exist, or cannot be in any. */
+/** Checks a service's `in`: the sites must exist, and the service must be able to have any. */
 function placeFindings(
   path: readonly PathPart[],
   service: WrittenService,
@@ -154,7 +156,7 @@ function placeFindings(
   ];
 }
 
-/** Sites of a stack have the nodes that services say are in them. */
+/** Checks the stack's sites, whose nodes come only from the services placed in them. */
 function siteFindings({ sites = [], services }: WrittenStack): Finding[] {
   const used = new Set(
     Object.values(services).flatMap(({ in: of = [] }) => (Array.isArray(of) ? of : Object.keys(of))),
@@ -188,7 +190,7 @@ function dependencyFindings(name: string, { dependsOn = [] }: WrittenService, kn
   });
 }
 
-/** Where the n-th name of a dependency stands. */
+/** Returns the path of the n-th name in a dependency. */
 function placeOf(path: readonly PathPart[], dependency: WrittenDependency, n: number): readonly PathPart[] {
   if (typeof dependency === "string") return path;
   return dependency.anyOf ? [...path, "anyOf", n] : [...path, "name"];
@@ -213,7 +215,7 @@ function seenFindings(stack: WrittenStack, known: Known): Finding[] {
   return seenBy(stack).flatMap((name, i) => known(path(i), name));
 }
 
-/** The first way round that is found. */
+/** Reports the first dependency cycle found. */
 function cycleFindings({ services }: WrittenStack): Finding[] {
   const done = new Set<string>();
   const way = new Set<string>();

@@ -52,7 +52,7 @@ const service = block({
   )
   .describe("A cluster in the words of a scenario, a service that others run, or only what it depends on.");
 
-/** `stack:` of a scenario: services that depend on one another. */
+/** Schema of a scenario's `stack:`: services that depend on one another. */
 export const stack = block({
   services: z.record(name, service).describe("The services, by name."),
   sites: sites.schema

@@ -17,10 +17,11 @@ import { addSlo } from "../slo/assessSlo.js";
 import { asOftenAsItTakes, purchaseOf, type SameWork } from "./purchases.js";
 
 /**
- * Several designs, each compared with the first, per service. Those that are simulated ordinarily meet the same failures:
- * each runs as many replications as the most demanding one needs, replication r meets the same streams in each, and
- * differences are taken replication by replication. Two exact answers differ exactly; others are independent.
- * @param work what all are compared for; each as often as it takes to carry the services of the largest unless told.
+ * Compares each design with the first, per service. Designs simulated by plain Monte Carlo use common random numbers:
+ * all run as many replications as the most demanding one needs, and differences are paired by replication. Two exact
+ * results differ exactly; other pairs are treated as independent.
+ * @param work the workload that all are sized for. By default, enough copies of each to carry the services of the
+ * largest.
  */
 export function compare(
   contenders: readonly Question[],
@@ -71,7 +72,7 @@ export function compare(
 
 const isNumber = (known: unknown): known is number => typeof known === "number";
 
-/** How a design is answered, and the answer, unless it is to meet the same failures as others. */
+/** The method chosen for a design, and its result unless it awaits a paired simulation. */
 interface Begun {
   readonly choice: Choice;
   readonly result: Result | null;
@@ -86,11 +87,11 @@ const byItself = task("contender", ({ scenario, design, ask }: Question & { read
   };
 });
 
-/** How one of many is answered, for which there may be no time left. */
+/** Chooses the method for one of many designs, or skips the choice if the time limit is reached. */
 export const chosenInTime = ({ scenario, design }: Question, ask: Ask): Choice =>
   isOver(ask) ? UNCHOSEN : choiceOf(scenario, design, ask);
 
-/** Results with a warning where others of the designs meet faults that theirs does not: what is lost with a site. */
+/** Adds a warning to the results of designs without sites if other designs model the loss of a site. */
 export function withSpared(contenders: readonly Question[], results: readonly Result[]): Result[] {
   const hasSites = contenders.map(({ scenario }) => scenario.spec.sites !== undefined);
   const text =
@@ -99,7 +100,10 @@ export function withSpared(contenders: readonly Question[], results: readonly Re
   return results.map((result, i) => (hasSites[i] ? result : { ...result, warnings: [...result.warnings, ...spared] }));
 }
 
-/** Replications of those that are simulated ordinarily, as many of each, and seen over the same years; null for the others. */
+/**
+ * Simulates the plain Monte Carlo designs with equal replication counts over the same period; null for the other
+ * designs.
+ */
 function pairedSamples(contenders: readonly Question[], choices: readonly Choice[], ask: Ask): (Sample | null)[] {
   const observed = contenders.map(({ scenario, design }) => accountedFor(scenario, design));
   const warmup = Math.max(...observed.map((one) => one.warmup));
@@ -125,7 +129,7 @@ const names = (one: Result, other: Result) => ({ architecture: one.architecture,
 
 type Differences = Pick<Difference, "downtimePerYear" | "outagesPerYear">;
 
-/** On the same failures. */
+/** Computes paired differences of two samples that use common random numbers. */
 function paired(one: Sample, other: Sample, a: Result, b: Result, level: number): Differences {
   return {
     downtimePerYear: pairedDifference(downtimePerYear(one), downtimePerYear(other), level),
@@ -137,7 +141,7 @@ function paired(one: Sample, other: Sample, a: Result, b: Result, level: number)
   };
 }
 
-/** Of exact answers, and of those that know nothing of each other. */
+/** Computes the differences of exact or independent results. */
 function apart({ perService: a }: Result, { perService: b }: Result): Differences {
   return {
     downtimePerYear: minus(a.downtimePerYear, b.downtimePerYear),

@@ -8,25 +8,25 @@ import type { Estimate, Result } from "../../results/result.js";
 import type { Question } from "../answer.js";
 import type { EnvironmentOutage } from "../forecast/environmentOutages.js";
 
-/** How often one design is bought: as many copies as carry the same work as the others, or as the nodes asked for buy. */
+/** The number of copies of one design: enough to carry the common workload, or as many as the requested nodes allow. */
 export interface Bought {
-  /** Index of the design. */
+  /** The index of the design. */
   readonly design: number;
   readonly copies: number;
-  /** Services' worth of work that one copy carries. */
+  /** The number of services that one copy carries. */
   readonly each: number;
   readonly alternative: boolean;
 }
 
-/** The work that all are compared for, in services, and what is bought for it. */
+/** The workload that all designs are compared on, in services, and the copies bought to carry it. */
 export interface SameWork {
   readonly services: number;
-  /** Why so many, in words: "what n+1 of 6 nodes carries". */
+  /** The reason for that number, as text: "what n+1 of 6 nodes carries". */
   readonly because: string;
   readonly bought: readonly Bought[];
 }
 
-/** Every design as often as it takes to carry what the one that carries most does. */
+/** Gives every design enough copies to carry as many services as the largest one does. */
 export function asOftenAsItTakes(contenders: readonly Question[]): SameWork {
   const services = Math.max(...contenders.map(({ design }) => design.model.services.count));
   return {
@@ -37,8 +37,9 @@ export function asOftenAsItTakes(contenders: readonly Question[]): SameWork {
 }
 
 /**
- * How many copies carry so many services, and how many one of them does. Services of their own have a node each; nodes that carry
- * one service together, of which k are needed, do the work of k; where the demand is stated, one copy is sized for all of it.
+ * Returns how many copies carry a number of services, and how many one copy carries. Separate services have one node
+ * each. Nodes that share one service, k of which are needed, count as k services. If the demand is given, one copy is
+ * sized for all of it.
  */
 export function copiesFor(
   services: number,
@@ -51,7 +52,10 @@ export function copiesFor(
 
 const neededNodes = (model: Model): number => (isClusterModel(model) ? model.cluster.plant.need : 1);
 
-/** What a number of copies of a design comes to. They share nothing but the `shared` outages of a modeled environment. */
+/**
+ * Computes the availability and cost of several copies of a design. They are independent except for the `shared`
+ * outages of a modeled environment.
+ */
 export function purchaseOf(
   { design, copies, each, alternative }: Bought,
   results: readonly Result[],
@@ -70,7 +74,8 @@ export function purchaseOf(
       shared.length > 0 && result.forecast?.isModeled
         ? combineInEnvironment(result, copies, shared)
         : allUpAtOnce(result, copies),
-    // One of five services down costs a fifth of all of them down, so the cost of outages does not depend on the copies.
+    // One of five services down costs a fifth of all five down, so the outage cost does not depend on the number of
+    // copies.
     cost: {
       infrastructure,
       outage: cost.outage,
@@ -81,9 +86,10 @@ export function purchaseOf(
 }
 
 /**
- * Copies in series: down when any of them is. U = 1 − (1 − u)^c, and as often as one goes down while the others are up,
- * f = c·f₁·(1 − u)^(c−1). Source: M. Rausand and A. Høyland, System Reliability Theory, 2nd ed., Wiley 2004, section 9.5 (the
- * frequency of system failure by Birnbaum's measure); for a copy's own u and f see `Result`.
+ * Combines copies in series, down when any of them is: U = 1 − (1 − u)^c, where u and f₁ are one copy's unavailability
+ * and outage frequency. An outage starts when one goes down while the others are up: f = c·f₁·(1 − u)^(c−1). Source: M.
+ * Rausand and A. Høyland, System Reliability Theory, 2nd ed., Wiley 2004, section 9.5 (system failure frequency from
+ * Birnbaum's measure).
  */
 function allUpAtOnce({ unavailability, outagesPerYear }: Result, copies: number): Purchase["allUp"] {
   const inSeries = (u: number) => -expm1(copies * log1p(-u));
@@ -103,7 +109,10 @@ function allUpAtOnce({ unavailability, outagesPerYear }: Result, copies: number)
   };
 }
 
-/** Copies in series in one environment: the first has all of its outages, and each further one adds only its own. */
+/**
+ * Combines copies in series within one environment: the first has all of the environment's outages, and each further
+ * one adds only its own.
+ */
 function combineInEnvironment(
   { unavailability, outagesPerYear, perService, forecast }: Result,
   copies: number,

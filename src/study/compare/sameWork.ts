@@ -4,21 +4,22 @@ import type { Question } from "../answer.js";
 import { type Bought, copiesFor, type SameWork } from "./purchases.js";
 import type { Asked } from "./sweep.js";
 
-/** Asks for a design: the scenario and flags as given, these fields over them. */
+/** Resolves a design from the given scenario and flags, with these overrides on top. */
 export type Asking = (overrides: Overrides) => Asked;
 
-/** What is compared, and how often each is bought. */
+/** The designs to compare, and the number of copies of each. */
 interface Field {
   readonly contenders: readonly Question[];
   readonly work: SameWork;
 }
 
 /**
- * Several architectures for the same work. With n nodes the one that hosts most services says how many there are; each other one
- * gets as many nodes, and as many copies, as it takes to carry the same services, and beside it stands what n nodes would buy.
- * Where none hosts several, each serves one service: with n nodes if it can have so many, else with as many as it has.
- * @param names of architectures, at least one.
- * @param nodes as said, in the notation of the file; undefined = each has its own number.
+ * Sizes several architectures for the same workload. With n nodes, the one that hosts the most services sets the
+ * workload. Each other one gets enough nodes and copies to carry it, and what n nodes would buy is listed as an
+ * alternative. If none hosts several services, each serves one: with n nodes if it can, otherwise with its default
+ * number.
+ * @param names the architectures; at least one.
+ * @param nodes the node count in the file's notation; if undefined, each architecture has its default.
  */
 export function forSameWork(
   names: readonly string[],
@@ -54,10 +55,10 @@ const besides = (design: number, one: Question): Bought => ({
   alternative: true,
 });
 
-/** The architecture with the nodes asked for; one that cannot have so many has its own number of them. */
+/** Resolves an architecture with the requested nodes, or with its default number if it cannot have that many. */
 function withNodes(architecture: string, nodes: string | undefined, ask: Asking): Asked {
   const asked = ask({ architecture, ...(nodes !== undefined && { nodes }) });
-  // What is no number of nodes is wrong for all of them.
+  // A value that is not a node count is an error for every architecture.
   if (!("problems" in asked) || nodes === undefined || !/^[1-9]\d*$/.test(nodes)) return asked;
   const own = ask({ architecture });
   return asked.problems.every(isAboutNodes) && !("problems" in own) ? own : asked;
@@ -65,7 +66,7 @@ function withNodes(architecture: string, nodes: string | undefined, ask: Asking)
 
 const isAboutNodes = ({ file, path }: Problem): boolean => file === "--nodes" || path === "nodes";
 
-/** A design that carries fewer services than the largest, at the size that suits the same work. */
+/** Resizes a design that carries fewer services than the largest to suit the same workload. */
 function sized(one: Question, services: number, largest: Question, ask: Asking): Question {
   const { architecture, spec } = one.scenario;
   const fitting = hosts(one)
@@ -78,18 +79,18 @@ function sized(one: Question, services: number, largest: Question, ask: Asking):
 }
 
 const hosts = (one: Question): boolean => servicesOf(one) > 1;
-/** All its nodes carry one service together. */
+/** Checks whether all nodes of a design carry one service together. */
 const shares = ({ design }: Question): boolean => !design.model.services.marked;
 
-/** With the same spares, more of the nodes at work. */
+/** Adds active nodes to host more services, keeping the number of spares. */
 function hosting({ scenario, design }: Question, services: number, ask: Asking): Asked {
   const { architecture, spec } = scenario;
   return ask({ architecture, nodes: String(spec.nodes - design.model.services.count + services) });
 }
 
 /**
- * Services that have a node each are as much work as so many nodes carry together: of as many nodes as the largest has, that many
- * are needed. Where the demand of one is stated, the demand of all is that many times as much.
+ * Resizes a load-sharing design to the node count of the largest, with one needed node per service. If the demand of
+ * one service is given, it is multiplied by the number of services instead.
  */
 function sharing({ scenario }: Question, services: number, largest: Question, ask: Asking): Asked {
   const { architecture, spec } = scenario;
@@ -99,7 +100,7 @@ function sharing({ scenario }: Question, services: number, largest: Question, as
   return ask({ architecture, nodes, "service.demand": `${load.demand * services}/s` });
 }
 
-/** Where the nodes that the largest has would not be enough: as many copies as they buy. */
+/** For designs that need more nodes than the largest has, lists as many copies as those nodes allow. */
 function fewerCopies(field: readonly Question[], main: readonly Bought[], budget: number): Bought[] {
   return main.flatMap(({ design, copies, each }): Bought[] => {
     const { nodes } = field[design]!.scenario.spec;

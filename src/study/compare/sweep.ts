@@ -8,14 +8,14 @@ import { answersTo } from "../method/several.js";
 import { addSlo } from "../slo/assessSlo.js";
 import { chosenInTime, withSpared } from "./compare.js";
 
-/** Every combination of the values, the last name changing fastest. */
+/** Lists every combination of the varied values, with the last name changing fastest. */
 export const placesOf = (vary: readonly Varied[]): Place[] =>
   vary.reduce<Place[]>(
     (places, { name, values }) => places.flatMap((place) => values.map((value) => ({ ...place, [name]: value }))),
     [{}],
   );
 
-/** The question at one place, or why there is none. */
+/** The query at one point of a sweep, or the problems that prevent it. */
 export type Asked = Question | { readonly problems: readonly Problem[] };
 
 const cellOf = task("cell", ({ scenario, design, ask }: Question & { readonly ask: Ask }): Result => {
@@ -25,9 +25,10 @@ const cellOf = task("cell", ({ scenario, design, ask }: Question & { readonly as
 });
 
 /**
- * Answers the question of each place of a grid. No answer depends on the other places, so a grid can be divided, or widened later.
- * Replication r meets the same failures everywhere, and neighbours mostly have as many: they differ by what is varied.
- * @param questions in the order of `placesOf(vary)`.
+ * Evaluates each point of a parameter grid. No result depends on the other points, so a grid can be sharded or extended
+ * later. All points use common random numbers, and neighbors mostly have the same number of replications, so they
+ * differ only by what is varied.
+ * @param queries in the order of `listSweepPoints(vary)`.
  */
 export function sweep(vary: readonly Varied[], questions: readonly Asked[], ask: Ask): Sweep {
   const cells = questions.flatMap((question) => ("problems" in question ? [] : [question]));

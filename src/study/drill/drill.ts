@@ -19,24 +19,25 @@ import { DEFAULT_ASK } from "../method/ask.js";
 import { warnOfIdleClientSettings } from "./idleClientSettings.js";
 import { inBlocks } from "./trials.js";
 
-/** Seconds from the fault, trial by trial; +Infinity where it never came. */
+/** Times in seconds from the fault, per trial; +Infinity if the event never occurred. */
 interface Trials {
   readonly detected: Float64Array;
   readonly restored: Float64Array;
-  /** Seconds the service was down. */
+  /** The seconds for which the service was down. */
   readonly down: Float64Array;
   readonly reached: Float64Array;
-  /** Trials in which another node took the service over. */
+  /** The number of trials in which another node took over. */
   readonly failovers: number;
-  /** Those in which the node struck served on. */
+  /** The number of trials in which the faulted node kept the service. */
   readonly riddenOut: number;
 }
 
 const BINS = 16;
 
 /**
- * Plays the fault of a scenario's drill in each of its trials. Quantiles have their order-statistic intervals at `level`.
- * @throws RangeError when a trial goes on without end.
+ * Injects the fault of a scenario's drill in each trial. Quantiles have order-statistic confidence intervals at
+ * `level`.
+ * @throws RangeError if a trial does not terminate.
  */
 export function playDrill(
   scenario: Scenario,
@@ -90,7 +91,7 @@ export function playDrill(
   };
 }
 
-/** What the platform says beside its times. */
+/** Returns the platform's description of the fault's effects, apart from timing. */
 function inWords({ platform, settings, fault, lasts, trials }: Drill, { riddenOut, restored, failovers }: Trials) {
   const { told, disk } = platformNamed(platform);
   const { affected = null, oldLeader = null } = told?.(settings, fault) ?? {};
@@ -172,7 +173,7 @@ function thresholdsOf({ objectives }: Scenario, { thresholds }: Drill): Threshol
   return [...own, ...thresholds];
 }
 
-/** Of a fault on a platform there are times, and no other metric passes the checks of a scenario. */
+/** The times that a platform drill measures. Validation rejects thresholds on any other metric. */
 type Measured = Pick<DrillResult["trials"], "ttd" | "ttr" | "ttrClients">;
 
 function judged(threshold: Threshold, times: Measured): ThresholdResult {
@@ -182,7 +183,7 @@ function judged(threshold: Threshold, times: Measured): ThresholdResult {
   return { expression, metric, value, passed: keeps(value, threshold) };
 }
 
-/** The trial whose recovery is the median, the first of equals, told. */
+/** Describes the first trial with the median recovery time. */
 function typicalOf(seed: string, drill: Drill, { detected, restored, reached }: Trials) {
   const { platform, fault, lasts, absences } = drill;
   const trial = restored.indexOf(restored.slice().sort()[(restored.length - 1) >> 1]);
@@ -213,7 +214,7 @@ function typicalOf(seed: string, drill: Drill, { detected, restored, reached }: 
   return { typical: trial + 1, faults, timeline };
 }
 
-/** With members away: who stood for election, who was not elected, who went and came back. */
+/** Lists a trial's election events if members are absent: who ran, who lost, who left and who returned. */
 function votesTold(seed: string, drill: Drill, trial: number): [string, number, string, string][] {
   if (drill.absences.length === 0) return [];
   const names = platformNamed(drill.platform).members!(drill.settings).names;

@@ -33,8 +33,8 @@ import { warnOfUnmodeledFaults } from "./strikes.js";
 import { inBlocks } from "./trials.js";
 
 /**
- * Plays the experiment of a scenario on its own cluster, once or many times; the first playing is told.
- * @throws RangeError when the design has no cluster of nodes to strike.
+ * Runs a scenario's chaos experiment on its own cluster, once or many times. The timeline is that of the first trial.
+ * @throws RangeError if the design has no cluster of nodes to inject faults into.
  */
 export function playExperiment(
   scenario: Scenario,
@@ -123,7 +123,7 @@ function faultResult({ strike, at, hit, detected, recovered }: FaultPlayed, { fa
   };
 }
 
-/** Figures of all playings together. */
+/** Aggregates the metrics of all trials. */
 function overAll(figures: readonly PlayingFigures[], level: number) {
   const ttd = Float64Array.from(figures.flatMap((one) => one.ttd));
   const ttr = Float64Array.from(figures.flatMap((one) => one.ttr));
@@ -157,14 +157,16 @@ function overAll(figures: readonly PlayingFigures[], level: number) {
   };
 }
 
-/** The mean over playings, within what a share can be; of one playing, just what it is. */
+/**
+ * Returns the mean over trials with its confidence interval clamped to [0, `max`]. A single trial is returned as exact.
+ */
 function averaged(values: readonly number[], level: number, most = 1): Estimate {
   if (values.length === 1) return exactly(values[0]!);
   const { mean, low, high } = meanInterval(values, level);
   return { mean, low: Math.max(0, low), high: Math.min(most, high), level };
 }
 
-/** What requests take is without bound: there is no longest. */
+/** Averages latency quantiles over trials. Latency is unbounded, so the maximum is infinite. */
 function averagedLatency(latencies: readonly Latency[], level: number): Quantiles {
   const of = (name: keyof Latency) =>
     averaged(
@@ -184,7 +186,7 @@ function averagedLatency(latencies: readonly Latency[], level: number): Quantile
   };
 }
 
-/** Of the defaults those that an experiment makes use of: while nothing fails by itself, lives and the money do not matter. */
+/** Lists the defaults that an experiment uses. Without background failures, lifetimes and prices do not matter. */
 function assumptionsIn(scenario: Scenario, design: Design, { faults, background }: ExperimentAsked) {
   const own = faults.filter(({ lasts }) => lasts === undefined).map(({ kind }) => kind);
   const matters = ["detection", "takeover", "coverage", "manualRecovery", "standby", "service."];

@@ -9,7 +9,7 @@ interface Change {
   readonly state: LaneState;
 }
 
-/** Remembers what each node, the network, the quorum and the writers were, from change to change. */
+/** Records the state changes of each node, the network, the quorum and the writers as timeline lanes. */
 export class LaneKeeper {
   private readonly cluster: Cluster;
   private readonly nodes: Change[][];
@@ -20,7 +20,7 @@ export class LaneKeeper {
     this.nodes = Array.from({ length: cluster.nodes }, () => []);
   }
 
-  /** Looks at the world when everything of a moment has happened. */
+  /** Records the world's state, after all events of an instant have been handled. */
   look(at: number, world: ClusterWorld): void {
     for (const [node, lane] of this.nodes.entries()) note(lane, at, nodeState(this.cluster, world, node));
     for (const [name, state] of wholeStates(this.cluster, world)) {
@@ -29,7 +29,7 @@ export class LaneKeeper {
     }
   }
 
-  /** All lanes; nodes in a row that did the same at the same times share one. */
+  /** Returns all lanes up to `end`. Consecutive nodes with identical histories share a lane. */
   until(end: number): Lane[] {
     const lanes: Lane[] = [];
     let from = 0;
@@ -45,7 +45,7 @@ export class LaneKeeper {
 
 function note(lane: Change[], at: number, state: LaneState): void {
   if (lane.at(-1)?.state === state) return;
-  // What lasted no time was not there.
+  // Drop a state that lasted zero time.
   if (lane.at(-1)?.at === at) lane.pop();
   if (lane.at(-1)?.state !== state) lane.push({ at, state });
 }

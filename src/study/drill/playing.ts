@@ -21,15 +21,18 @@ import { decideNetworkFaults } from "../platformNetwork.js";
 import { LaneKeeper } from "./laneKeeper.js";
 import { losesCutOffNodes, strikesOf } from "./strikes.js";
 
-/** An experiment on the cluster of a design, ready to be played. */
+/** An experiment on a design's cluster, ready to run. */
 export interface Stage {
   readonly model: DrillModel;
   readonly reading: DrillReading<ClusterWorld>;
 }
 
-/** @throws RangeError when the design is not one of slots on nodes. */
+/**
+ * Builds the model and fault schedule of an experiment.
+ * @throws RangeError if the design is not a cluster of nodes.
+ */
 export function stage(scenario: Scenario, design: Design, experiment: ExperimentAsked): Stage {
-  // A platform has heartbeats of its own, and what it makes of them is in its laws.
+  // A platform has its own heartbeats, whose effect is already in its distributions.
   const asked = scenario.platform ? { ...experiment, heartbeats: undefined } : experiment;
   if (!isClusterModel(design.model)) throw new RangeError("this design has no nodes that an experiment could strike");
   const { faults, heartbeats, lasts, background } = asked;
@@ -51,9 +54,9 @@ export function stage(scenario: Scenario, design: Design, experiment: Experiment
 }
 
 /**
- * The plant where a partition strikes: nodes that may not all reach one another. Without a network of its own the scenario
- * has one that never fails, in which a partition is noticed as a failure is; without a quorum each side goes on. A platform
- * decides all that itself.
+ * Adds a network to the cluster configuration if the experiment injects a partition. A scenario without one gets a
+ * network that never fails, in which a partition is detected like a failure; without a quorum, each side keeps serving.
+ * A platform decides all of that itself.
  */
 function inReach(plant: Plant, scenario: Scenario, { faults, detection }: ExperimentAsked): Plant {
   const { spec, platform } = scenario;
@@ -71,7 +74,7 @@ const describeCut = ({ whom, shape, lasts }: FaultAsked): NetworkFault => ({
   duration: lasts === undefined ? undefined : deterministic({ value: lasts }),
 });
 
-/** A playing told: what everyone was doing before it, what happened, and what everyone was doing at its end. */
+/** A trial with its event log and the status of every component before and after. */
 interface ToldPlaying {
   readonly playing: Playing;
   readonly before: readonly Told[];
@@ -80,7 +83,7 @@ interface ToldPlaying {
   readonly lanes: readonly Lane[];
 }
 
-/** Plays once, with somebody writing it down. */
+/** Runs one trial and records its events. */
 export function playTold({ model, reading }: Stage, replication: number): ToldPlaying {
   const { simulation } = reading;
   const teller = new DrillStoryteller(model);

@@ -14,11 +14,14 @@ import { countRequests, type Requests, type Served, type Stretch, servedIn } fro
 import type { Latency } from "../requests/latency.js";
 import { latencyIn, UNLIMITED, within } from "../requests/spans.js";
 
-/** What one playing comes to. Seconds, shares of one; +Infinity for what never came. */
+/**
+ * The metrics of one trial of an experiment. Times are in seconds, +Infinity for events that never occurred; shares are
+ * fractions.
+ */
 export interface PlayingFigures {
   /**
-   * From each fault that took a node down, or was noticed without that,
-   * to its declaration; from each fault that hit any to full service.
+   * `ttd`: time to detection of each fault that took a node down or was detected anyway. `ttr`: time to full service
+   * after each fault that hit a node.
    */
   readonly ttd: readonly number[];
   readonly ttr: readonly number[];
@@ -29,12 +32,16 @@ export interface PlayingFigures {
   readonly splitBrain: number;
 }
 
-/** The requests of one lane. Without a stated demand one a second stands for it: shares do not depend on how many. */
+/**
+ * Builds the request load of one lane. If no demand is given it uses one request per second, since shares do not depend
+ * on the rate.
+ */
 export function requestsOf({ spec }: Scenario, { requests }: ExperimentAsked): Requests {
   const { demand = 1, capacityPerNode = UNLIMITED } = spec.load ?? {};
   return { rate: demand, perNode: capacityPerNode, ...requests };
 }
 
+/** Computes how the requests were served over the course of a trial. */
 export function servedOf({ trajectory }: Playing, { levels, cluster }: DrillModel, requests: Requests): Served {
   return servedIn(trajectory, { first: levels.indexOf(CARRIED) + 1, count: laneCount(cluster.plant) }, requests);
 }
@@ -59,13 +66,13 @@ export function figuresOf(
     errorRate: served.failed / served.offered,
     availability: 1 - secondsOf(playing, DOWN, 0, trajectory.end) / trajectory.end,
     latency: latencyIn(served.stretches, requests),
-    // What two writers wrote apart cannot both be kept.
+    // The divergent writes of two writers cannot both be kept.
     dataLoss: splitBrain + (recoveryPoint === "backup" && isStateful ? lossOf(scenario, dataLosses.length) : 0),
     splitBrain,
   };
 }
 
-/** Of a playing before its first fault. */
+/** Computes the metrics of a trial for the time before its first fault. */
 export function steadyFigures(
   playing: Playing,
   { stretches }: Served,
@@ -84,7 +91,7 @@ export function steadyFigures(
   };
 }
 
-/** Before the first fault, from it to the last recovery, and after that; an empty phase is left out. */
+/** Splits a trial into phases: before the first fault, until the last recovery, and after. Empty phases are omitted. */
 export function phasesOf({ faults, trajectory }: Playing, { stretches }: Served, requests: Requests): Phase[] {
   const { end } = trajectory;
   const begin = Math.min(end, ...faults.map(({ at }) => at));
@@ -102,7 +109,7 @@ function errorRateOf(stretches: readonly Stretch[]): number {
   return offered > 0 ? countRequests(stretches, "failed") / offered : 0;
 }
 
-/** Seconds in which a level is not zero; 0 where the model does not have it. */
+/** Returns the seconds in which a reward variable is nonzero; 0 if the model lacks it. */
 function secondsOf({ trajectory: { times, rows, end } }: Playing, level: number, from: number, to: number): number {
   return times.reduce((seconds, time, i) => {
     const lasts = Math.min(to, times[i + 1] ?? end) - Math.max(from, time);
@@ -110,14 +117,14 @@ function secondsOf({ trajectory: { times, rows, end } }: Playing, level: number,
   }, 0);
 }
 
-/** What the newest copy that is left lacks at worst, each time. */
+/** Returns the worst-case age of the newest surviving backup, times the number of incidents. */
 function lossOf({ spec: { backup } }: Scenario, incidents: number): number {
   return incidents * oldest(leftOf(backup));
 }
 
 /**
- * Holds a threshold against all playings. With a statistic, that of the faults or of the playings; without, every single
- * one must keep it, and the value told is the worst. Latency is of the requests of a playing, and of the worst playing.
+ * Judges a threshold against all trials. With a statistic, it uses that statistic over the faults or trials; without
+ * one, every value must pass and the worst is reported. A latency statistic is over the requests of the worst trial.
  */
 export function judged(threshold: Threshold, playings: readonly PlayingFigures[]): ThresholdResult {
   const { expression, metric, statistic } = threshold;

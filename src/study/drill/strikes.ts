@@ -12,7 +12,10 @@ import type { Scenario } from "../../scenario/scenario.js";
 import { platformMode } from "../onPlatform.js";
 import { NOT_FROM_PLATFORM } from "../platformNetwork.js";
 
-/** The strikes of an experiment on the cluster of a scenario: how each is found, taken over and repaired. */
+/**
+ * Builds the faults that an experiment injects into a scenario's cluster, with how each is detected, failed over and
+ * repaired.
+ */
 export function strikesOf(scenario: Scenario, asked: ExperimentAsked): Strike[] {
   return asked.faults.map((fault) => {
     const { kind, whom, shape, speed, loss, delay } = fault;
@@ -26,15 +29,15 @@ export function strikesOf(scenario: Scenario, asked: ExperimentAsked): Strike[] 
 const DEGRADING: readonly StrikeKind[] = ["slow", "latency", "loss"];
 
 /**
- * Whether a partition is simulated as the loss of the nodes that it cuts off, at the platform's times. That is so where a scheduler or a
- * site decides, rather than groups of nodes.
+ * Checks whether a partition is simulated as the loss of the nodes it cuts off, with the platform's timing. This
+ * applies where a scheduler or a site decides, rather than groups of nodes.
  */
 export function losesCutOffNodes({ platform, architecture }: Scenario): boolean {
   const { placesPods, secondSite } = designsFor(architecture).design;
   return platform !== undefined && (placesPods ?? secondSite) !== undefined;
 }
 
-/** Warnings for the faults of an experiment about which the platform's model says nothing, or not all. */
+/** Warns of an experiment's faults that the platform's model does not cover, or covers only in part. */
 export function warnOfUnmodeledFaults(scenario: Scenario, { faults }: ExperimentAsked): Warning[] {
   const { platform, spec, architecture } = scenario;
   if (!platform || spec.nodes < 2) return [];
@@ -59,7 +62,10 @@ export function warnOfUnmodeledFaults(scenario: Scenario, { faults }: Experiment
   return texts.map((text) => ({ code: NOT_FROM_PLATFORM, text }));
 }
 
-/** The failure mode that a strike is like, where the scenario has it: it is detected and repaired like that. */
+/**
+ * The failure mode that an injected fault resembles. If the scenario has that mode, the fault is detected and repaired
+ * like it.
+ */
 const LIKE: Readonly<Partial<Record<StrikeKind, string>>> = {
   kill: "application",
   freeze: "application",
@@ -67,7 +73,7 @@ const LIKE: Readonly<Partial<Record<StrikeKind, string>>> = {
   zoneDown: "hardware",
 };
 
-/** What a strike is to the software that detects and takes over. */
+/** The fault that a platform sees for each kind of injected fault. */
 const TO_PLATFORM: Readonly<Partial<Record<StrikeKind, FaultKind>>> = {
   kill: "kill",
   freeze: "freeze",
@@ -101,9 +107,9 @@ const mendedAs = ({ repair, aroundTheClock, needsCrew, recovery, restarts }: Fai
 });
 
 /**
- * How a strike is found. A farewell is heard at once; storage that is gone is found by a monitor, not by the heartbeats,
- * which go on; a frozen process says nothing, so that only heartbeats or a check find it, not a closed connection. Never:
- * heartbeats find it, one by one.
+ * Returns the detection time of an injected fault. A graceful stop is known at once. Lost storage is found by a
+ * monitor, since heartbeats continue. A frozen process is silent, so only heartbeats or a check find it, not a closed
+ * connection. `INFINITE_TIME_DISTRIBUTION` means that individually simulated heartbeats detect it.
  */
 function detectionOf(asked: ExperimentAsked, { kind, detection }: FaultAsked, like?: FailureModeSpec): Law {
   const { detection: general, heartbeats } = asked;

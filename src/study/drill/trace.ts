@@ -14,53 +14,59 @@ import { overheard } from "../../solvers/simulation/drill/overheard.js";
 import { Simulation } from "../../solvers/simulation/simulation.js";
 import { playTold, stage } from "./playing.js";
 
-/** One replication as a story, as printed by `trace --json`. Seconds; happenings are counted from `at`. */
+/**
+ * The event log of one replication, as printed by `trace --json`. Times are in seconds, and events are relative to
+ * `at`.
+ */
 export interface Trace {
   readonly formatVersion: "1.0";
   readonly scenario: string;
   readonly understood: string;
   readonly seed: string;
-  /** From 1. */
+  /** The replication's number, from 1. */
   readonly replication: number;
-  /** Which outage of the replication is told; null for an experiment. */
+  /** The number of the traced outage within the replication; null for an experiment. */
   readonly outage: number | null;
-  /** When the story begins. */
+  /** The time at which the trace starts. */
   readonly at: number;
   readonly before: readonly Standing[];
   readonly story: readonly Happening[];
   readonly after: readonly Standing[];
 }
 
-/** What of a scenario is to be told. */
+/** Selects the outage to trace. */
 export interface TraceAsked {
-  /** From 1; undefined: the first in which there is such an outage, or, of the longest, the first few. */
+  /**
+   * The replication's number, from 1. If undefined, the first that has such an outage; for "longest", the first few are
+   * searched.
+   */
   readonly replication?: number | undefined;
-  /** From 1, or the longest. */
+  /** The outage's number, from 1, or the longest. */
   readonly outage: number | "longest";
-  /** Only outages that are charged to this, one of `originsIn`, count. */
+  /** Counts only outages attributed to this origin, one of `listOutageOrigins`. */
   readonly origin?: string | undefined;
 }
 
-/** What outages of a model can be charged to: failure modes, planned work, zones… */
+/** Lists the origins to which a model attributes outages: failure modes, planned work, zones… */
 export const originsIn = ({ causes }: Model): string[] => [
   ...new Set(causes.map(causeOf).flatMap((cause) => (cause?.partition === "origin" ? [cause.name] : []))),
 ];
 
 const MOST_EVENTS = 20_000_000;
-/** Activities in which the longest outage is looked for where no replication is named. */
+/** The number of activities searched for the longest outage if no replication is named. */
 const LONG_LOOK = 300_000;
 const MOST_LINES = 10_000;
 
-/** Tells one playing of an experiment. */
+/** Traces one trial of an experiment. */
 export function traceExperiment(scenario: Scenario, design: Design, asked: ExperimentAsked, replication = 1): Trace {
   const told = playTold(stage(scenario, design, asked), replication - 1);
   return traceOf(scenario, design, { ...told, replication, outage: null, at: 0 });
 }
 
 /**
- * Tells the K-th outage of a replication: from the last moment at which all was well before it to the next one after it.
- * Null when there is none before the horizon, or none in so many activities.
- * @throws RangeError when the design is not one of slots on nodes.
+ * Traces the k-th outage of a replication, from the last moment at which the cluster was fully healthy until it is
+ * again. Returns null if there is no such outage within the horizon or the activity limit.
+ * @throws RangeError if the design is not a cluster of nodes.
  */
 export function traceOutage(
   scenario: Scenario,
@@ -73,7 +79,7 @@ export function traceOutage(
   const wanted = outage === "longest" ? search.longest(replication) : { replication, outage };
   if (wanted === null) return null;
   for (let r = wanted.replication ?? 1; search.events < MOST_EVENTS; r++) {
-    // Telling takes several times as long as playing: it is for the replication that has the outage.
+    // Recording is several times slower than simulating, so only the replication that has the outage is recorded.
     const found =
       search.find(r, wanted.outage) && new OutageSearch(model, scenario, origin, true).find(r, wanted.outage);
     if (found) return traceOf(scenario, design, { ...found, replication: r, outage: wanted.outage });
@@ -89,7 +95,7 @@ interface Found {
   readonly after: readonly Told[];
 }
 
-/** Plays replications of a cluster and, where it is to tell, remembers what happened since all was well. */
+/** Searches a cluster's replications for outages, optionally recording the events since it was last fully healthy. */
 class OutageSearch {
   events = 0;
   private readonly horizon: number;
@@ -105,7 +111,7 @@ class OutageSearch {
   constructor(
     private readonly model: ClusterModel,
     { horizon, seed }: Scenario,
-    /** What an outage must be charged to so as to count; undefined: anything. */
+    /** The origin that an outage must have in order to count; undefined accepts any. */
     private readonly origin?: string,
     private readonly tells = false,
   ) {
@@ -125,7 +131,7 @@ class OutageSearch {
     });
   }
 
-  /** The story of an outage of a replication; null when there are fewer before the horizon. */
+  /** Returns the event log of one outage of a replication; null if there are fewer outages within the horizon. */
   find(replication: number, outage: number): Found | null {
     let seen = 0;
     const isFound = this.play(replication, (downs) => {
@@ -135,7 +141,7 @@ class OutageSearch {
     return isFound ? this.found() : null;
   }
 
-  /** Which outage of a replication, or of the first few, lasts longest; null when there is none. */
+  /** Finds the longest outage of a replication, or of the first few; null if there is none. */
   longest(replication?: number): { replication: number; outage: number } | null {
     let most = 0;
     let where: { replication: number; outage: number } | null = null;
@@ -155,8 +161,8 @@ class OutageSearch {
   }
 
   /**
-   * Plays a replication and tells `visit`, each time all is well again, how many outages there were since it last was, and how
-   * long the longest of them was, in seconds; until it says that this is enough.
+   * Runs a replication. Each time the cluster is fully healthy again, calls `visit` with the number of outages since it
+   * last was and the longest one's duration in seconds. Stops when `visit` returns true.
    */
   private play(replication: number, visit: (downs: number, longest: number) => boolean): boolean {
     const { simulation, model } = this;
@@ -185,21 +191,21 @@ class OutageSearch {
     return false;
   }
 
-  /** All is well: what happened before is of no interest any more. */
+  /** Discards the recorded events, because the cluster is fully healthy again. */
   private begin(): void {
     this.story = [];
     if (this.tells) this.before = statusOf(this.model.cluster, this.simulation.world);
     this.isWanted = this.origin === undefined;
   }
 
-  /** Is the service down for what is looked for? */
+  /** Checks whether the current downtime is attributed to the wanted origin. */
   private isCharged(): boolean {
     const { charged, model, simulation } = this;
     model.attribute(simulation.world, 1, charged.fill(0), 0);
     return charged.some((seconds, cause) => seconds > 0 && model.causes[cause] === `origin:${this.origin}`);
   }
 
-  /** What the service has turned to; undefined when it is as before. */
+  /** Updates the service state and returns it if it changed, otherwise undefined. */
   private turned(): string | undefined {
     const was = this.state;
     this.state = this.stateNow();

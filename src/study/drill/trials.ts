@@ -1,11 +1,11 @@
 import { pool, resultsOf, type Task } from "../../kernel/tasks/task.js";
 import type { Progress } from "../method/ask.js";
 
-/** Blocks that trials are cut into, unless these would be too small to be worth sending. */
+/** The number of blocks that trials are split into, unless they would be too small to be worth dispatching. */
 const BLOCKS = 500;
 const LEAST = 20;
 
-/** What the trials from `first` on came to, block by block in their order. */
+/** Runs the trials from `first` on as parallel tasks, and returns each block's result in order. */
 export function inBlocks<Block>(
   first: number,
   trials: number,

@@ -8,17 +8,17 @@ import type { Forecast } from "../../results/forecast.js";
 import type { Scenario } from "../../scenario/scenario.js";
 import type { EnvironmentOutage } from "./environmentOutages.js";
 
-/** How the model meets its objectives. */
+/** The verdicts on a model's objectives. */
 export interface Judged {
   readonly objectives: readonly Held[];
   readonly rto: RtoResult | null;
-  /** Incidents per year that test the RTO in a class of disruption. */
+  /** Returns the incidents per year that test the RTO in a disruption class. */
   incidents(of: DisruptionClass): Estimate;
 }
 
 /**
- * Lists the availability target and the RTOs that the model meets, but that are missed once the environment is added.
- * @param availability of one service in production.
+ * Lists the availability target and the RTOs that the model meets but that are missed once the environment is added.
+ * @param availability that of one service in production.
  */
 export function listTargetsAtRisk(
   { objectives }: Scenario,

@@ -14,7 +14,7 @@ import { sumUnavailability } from "./environmentOutages.js";
 import { type Cause, forecastProduction } from "./forecast.js";
 import { replaceSpec } from "./withoutEnvironment.js";
 
-/** Forecasts the downtime of a cluster in production from the figures of its model. Null without an environment. */
+/** Forecasts a cluster's downtime in production from its model's metrics. Returns null without an environment. */
 export function forecastCluster(
   scenario: Scenario,
   figures: Figures,
@@ -41,8 +41,8 @@ export function forecastCluster(
 }
 
 /**
- * Lists the causes of one service's downtime, without those in `shared`, which take down all services at once. The figures divide the
- * downtime of the whole cluster, so the other causes are scaled to what is left of a service's.
+ * Lists the causes of one service's downtime, except those in `shared`, which take down all services at once. The
+ * metrics break down the whole cluster's downtime, so the other causes are scaled to the remainder of one service's.
  */
 function listCauses({ downtimeByOrigin, perService }: Figures, shared: readonly string[] = []): Cause[] {
   const all = Object.entries(downtimeByOrigin).map(([cause, { mean }]) => ({
@@ -59,10 +59,13 @@ function listCauses({ downtimeByOrigin, perService }: Figures, shared: readonly 
 const hasPresetRate = ({ assumptions }: Scenario, cause: string): boolean =>
   assumptions.some(({ what }) => what.endsWith(`.${cause}.life`) || what.endsWith(`.${cause}.every`));
 
-/** The added causes make up a few percent of a forecast, and a few hundred events give them to about 10%. */
+/** The added causes make up a few percent of a forecast, and a few hundred events estimate them to about 10%. */
 const SHORT_RUN = { years: 100, replications: 20, maxEvents: 10_000 } as const;
 
-/** Simulates the cluster with the environment's sites and partitions. Nodes do not fail meanwhile, so that all events go to those. */
+/**
+ * Simulates the cluster with the environment's sites and partitions. Node failures are disabled, so that all events go
+ * to those causes.
+ */
 function simulateAdditions(scenario: Scenario, observe: (scenario: Scenario) => Observation): Cause[] {
   const { otherSpec } = scenario.environment;
   if (otherSpec === undefined) return [];

@@ -6,16 +6,17 @@ import type { Scenario } from "../../scenario/scenario.js";
 
 /** One cause of outages in an environment. Each outage takes down every service of the cluster. */
 export interface EnvironmentOutage extends IndependentOutage {
-  /** From the start of an outage to its end. */
+  /** The time from the start of an outage to its end. */
   readonly duration: Law;
-  /** True if the model has it, so that results include it already. */
+  /** True if the outage is part of the model, so that results already include it. */
   readonly isModeled: boolean;
 }
 
 /**
- * Lists the outages of a scenario's environment, the releases of `changes:` included, in closed form. Each cause is an alternating renewal
- * process, independent of the others and of the cluster, which is up for the share 1 / (1 + ρ) of the time, where ρ is its mean duration over
- * its mean interval. Downtime in which several causes overlap is divided among them, so that the shares add up.
+ * Lists the outages of a scenario's environment in closed form, including the releases of `changes:`. Each cause is an
+ * alternating renewal process, independent of the others and of the cluster. It is up for the share 1 / (1 + ρ) of the
+ * time, where ρ is its mean duration over its mean interval. Downtime in which causes overlap is divided among them, so
+ * that the shares add up.
  */
 export function listEnvironmentOutages({ environment }: Pick<Scenario, "environment">): EnvironmentOutage[] {
   const specs = [...environment.modeledOutages, ...environment.otherOutages];
@@ -43,10 +44,13 @@ export function listEnvironmentOutages({ environment }: Pick<Scenario, "environm
   });
 }
 
-/** The outages of the environment that a scenario's model has, whatever else the production forecast adds. */
+/**
+ * Lists the environment's outages that are part of a scenario's model, without those that only the production forecast
+ * adds.
+ */
 export const listModeledOutages = ({ environment }: Pick<Scenario, "environment">): EnvironmentOutage[] =>
   listEnvironmentOutages({ environment: { ...environment, otherOutages: [] } });
 
-/** The share of the time in which any of these outages has the service down. */
+/** Returns the share of time in which any of these outages keeps the service down. */
 export const sumUnavailability = (outages: readonly { readonly unavailability: number }[]): number =>
   outages.reduce((sum, { unavailability }) => sum + unavailability, 0);

@@ -5,14 +5,17 @@ import type { Scenario } from "../../scenario/scenario.js";
 import { type Judged, listTargetsAtRisk } from "./atRisk.js";
 import { listEnvironmentOutages, listModeledOutages, sumUnavailability } from "./environmentOutages.js";
 
-/** What the model says of a cluster or a stack. */
+/** The results of a cluster or stack model that a production forecast is based on. */
 export interface Modeled extends Judged {
-  /** Of the whole, and of one of its services. */
+  /** The unavailability of the whole system, and below that of one of its services. */
   readonly unavailability: Estimate;
   readonly serviceUnavailability: Estimate;
-  /** Of one service without the environment, where the model tells that more precisely than a subtraction does. */
+  /**
+   * One service's unavailability without the environment, if the model gives it more precisely than a subtraction
+   * would.
+   */
   readonly clusterUnavailability?: number | undefined;
-  /** Share of the model's downtime, outside the environment, that comes from causes whose failure rates are presets. */
+  /** The share of the model's downtime, excluding the environment, from causes whose failure rates are presets. */
   readonly presetShare: number;
   /** The environment's causes that had to be simulated, each with its unavailability of one service. */
   readonly simulatedCauses: readonly Cause[];
@@ -24,8 +27,9 @@ export interface Cause {
 }
 
 /**
- * Forecasts the downtime in production: the model's, in series with the outages of the environment that it leaves out. The range scales
- * whatever rests on presets by the spread between real services, and takes the confidence interval of the rest. Null without an environment.
+ * Forecasts the downtime in production: the model's, in series with the environment's outages that the model omits. For
+ * the range, whatever is based on presets is scaled by the spread between real services, and the rest uses its
+ * confidence interval. Returns null without an environment.
  */
 export function forecastProduction(scenario: Scenario, modeled: Modeled): Forecast | null {
   const { name, isModeled, rangeFactor, assumptions } = scenario.environment;
@@ -34,7 +38,7 @@ export function forecastProduction(scenario: Scenario, modeled: Modeled): Foreca
   const independent = sumUnavailability(outages);
   const included = sumUnavailability(listModeledOutages(scenario));
   const simulated = modeled.simulatedCauses.reduce((sum, { unavailability }) => sum + unavailability, 0);
-  /** Takes out what the model has of the environment. */
+  /** Removes the environment's modeled part from an unavailability. */
   const isolate = (down: number) => Math.max(0, (down - included) / (1 - included) - (isModeled ? simulated : 0));
   const forecast = ({ mean, low, high }: Estimate) => {
     const cluster = isolate(mean ?? 0);
@@ -67,7 +71,7 @@ export function forecastProduction(scenario: Scenario, modeled: Modeled): Foreca
   };
 }
 
-/** The unavailability of two independent things that are both needed. */
+/** Returns the unavailability of two independent components in series. */
 const inSeries = (a: number, b: number): number => Math.min(1, a + b - a * b);
 
 /** Multiplies the ratio of downtime to uptime, which keeps the result below one. */

@@ -6,7 +6,9 @@ import type { Judged } from "./atRisk.js";
 import { listModeledOutages, sumUnavailability } from "./environmentOutages.js";
 import { forecastProduction } from "./forecast.js";
 
-/** Adds the modeled outages of the environment to a stack, once, as a last service on which all that users see depends. */
+/**
+ * Adds the environment's modeled outages to a stack once, as a last service on which every user-facing service depends.
+ */
 export function addEnvironment(scenario: Scenario, stack: StackSpec): StackSpec {
   const outages = listModeledOutages(scenario);
   if (outages.length === 0) return stack;
@@ -22,7 +24,7 @@ export function addEnvironment(scenario: Scenario, stack: StackSpec): StackSpec 
   };
 }
 
-/** Forecasts the downtime of a stack in production. Null without an environment. */
+/** Forecasts a stack's downtime in production. Returns null without an environment. */
 export function forecastStack(
   scenario: Scenario,
   { unavailability, incidents }: Figures,
@@ -34,7 +36,8 @@ export function forecastStack(
     incidents,
     unavailability,
     serviceUnavailability: unavailability,
-    // The downtime of a stack is not divided by cause, so all of it counts as resting on presets if any failure rate of a node does.
+    // A stack's downtime is not broken down by cause, so all of it counts as based on presets if any node failure rate
+    // is.
     presetShare: assumptions.some(({ what }) => /^failures\..*\.life$/.test(what)) ? 1 : 0,
     simulatedCauses: [],
   });

@@ -17,13 +17,15 @@ import { downtimesOfPeriods, drawServiceDowntimes } from "./periods.js";
 import { forecastDowntime } from "./prediction.js";
 import { shareOfWeek } from "./serviceClock.js";
 
-/** The share of the model's periods on either side that chance is not held to explain. */
+/**
+ * The probability in each tail of the model's predictive distribution beyond which chance does not explain a history.
+ */
 const RARE = 0.025;
 
 const orBound = ({ mean, high }: Estimate): number => mean ?? (Number.isFinite(high) ? high : 0);
 
 /**
- * Adds to a result its comparison with a history.
+ * Adds a comparison with an outage history to a result.
  * @param observe reads the history with these options, within these service hours.
  */
 export function addHistory<Answer extends Result | StackResult>(
@@ -32,7 +34,7 @@ export function addHistory<Answer extends Result | StackResult>(
   options: HistoryOptions,
   observe: (options: HistoryOptions, hours: ServiceHours | undefined) => Observed,
 ): Answer & { readonly history: AgainstHistory } {
-  // Like is compared with like: planned work counts where the model's downtime has some.
+  // Compare like with like: planned work counts if the model's downtime includes some.
   const planned = options.planned === undefined && "planned" in result && (result.planned.mean ?? 0) > 0;
   const hours = scenario.stack ? undefined : serviceHoursOf(scenario.objectives);
   const environment = scenario.environment.modeledOutages.map(({ origin }) => origin);
@@ -46,7 +48,7 @@ export function addHistory<Answer extends Result | StackResult>(
   };
 }
 
-/** What to expect from now on: by the record alone, by the environment's presets, and by both. */
+/** Describes the expected future downtime: from the history alone, from the environment's presets, and from both. */
 function describeOutlook(
   { forecast }: Result | StackResult,
   scenario: Scenario,
@@ -65,7 +67,10 @@ function describeOutlook(
   };
 }
 
-/** Could the model have given this history, allowing for drift and uncertain parameters, and which of its causes does the model lack? */
+/**
+ * Checks whether the model could have produced this history, allowing for drift and parameter uncertainty, and lists
+ * the history's causes that the model lacks.
+ */
 function against(
   result: Result | StackResult,
   { grounds, tracks, serviceHours }: Observed,
@@ -112,7 +117,10 @@ function against(
   };
 }
 
-/** Draws the downtimes that the model gives in periods of so many years, and its yearly means: within service hours, if there are any. */
+/**
+ * Draws the model's downtime for periods of this many years, and returns its yearly means. Both are limited to service
+ * hours, if any.
+ */
 function predictPeriods(
   result: Result | StackResult,
   years: number,
@@ -128,7 +136,8 @@ function predictPeriods(
       periods: downtimesOfPeriods(count, mean, result.outageDuration, drawModelError),
     };
   const { periods, shareInHours } = drawServiceDowntimes(count, mean, result.outageDuration, hours, drawModelError);
-  // Where repairs wait for working hours, downtime is not spread evenly over the week: the model's own figure sets the scale.
+  // If repairs wait for working hours, downtime is not spread evenly over the week, so the model's own metric sets the
+  // scale.
   const even = downtimePerYear * shareOfWeek(hours);
   const own = "perService" in result ? result.figures.downtimeInHours : undefined;
   const inHours = own ? orBound(own) : even;
@@ -147,7 +156,10 @@ function placeAmong(periods: Float64Array, downtime: number): Pick<AgainstHistor
   return { chance, verdict: asBad < asGood ? "worse" : "better" };
 }
 
-/** A failure mode that is named after a cause is that cause. A stack lacks what all its clusters do. */
+/**
+ * Checks whether a model lacks a cause. A failure mode named after the cause counts as modeling it. A stack lacks a
+ * cause if all its clusters do.
+ */
 function lacks(result: Result | StackResult, { words, missing, isKind = false }: Cause): boolean {
   if (!("perService" in result)) {
     const clusters = Object.keys(result.services).filter((name) => result.services[name]!.kind === "cluster");

@@ -1,14 +1,14 @@
-/** A cause that the words of an incident may name, and that a model may lack. */
+/** A cause that an incident's description may name and that a model may lack. */
 export interface Cause {
   readonly name: string;
   readonly words: RegExp;
-  /** What brings it into a scenario. */
+  /** The scenario section that models it. */
   readonly section: string;
-  /** How an answer's `notModelled` begins to say that the section is missing. */
+  /** The start of the `notModelled` entry by which a result reports that the section is missing. */
   readonly missing: string;
-  /** One of several kinds in its section, each of which is an origin of downtime. */
+  /** True if it is one of several kinds in its section, each a separate origin of downtime. */
   readonly isKind?: boolean;
-  /** The outages of an environment that stand for it. Default: those whose name matches `words`. */
+  /** Matches the environment's outages that represent it. Default: `pattern`. */
   readonly inEnvironment?: RegExp;
 }
 
@@ -25,7 +25,7 @@ export const PLANNED_WORK: Cause = {
   missing: "planned work",
 };
 
-/** The first whose words are there counts. */
+/** The known causes of incidents. The first whose pattern matches applies. */
 export const CAUSES: readonly Cause[] = [
   { name: "certificates", words: /\b(cert|certs|certificates?)\b/i, ...disruption("certificate") },
   { name: "deploys", words: /\b(deploy\w*|release|roll(ed)?[ -]?(out|back))\b/i, ...disruption("release") },

@@ -5,11 +5,14 @@ import { quote } from "../../input/diagnostics/problem.js";
 import { counted, said } from "../../input/format/said.js";
 import { formatDuration } from "../../input/units/duration.js";
 
-/** Whether an incident lies below the `--impact` threshold. One without a known severity never does. */
+/** Checks whether an incident is below the `--impact` threshold. One of unknown severity never is. */
 export const isSlight = ({ impact }: Incident, { impact: least = "minor" }: Choices): boolean =>
   impact !== undefined && IMPACTS.indexOf(impact) < IMPACTS.indexOf(least);
 
-/** Says which incidents were counted or left out as planned, slight or open. @param downtime of some incidents, overlaps merged. */
+/**
+ * Describes which planned, low-impact or open incidents were counted or excluded.
+ * @param downtime returns the downtime of a set of incidents, with overlaps merged.
+ */
 export function describeCounting(
   downtime: (incidents: readonly Incident[]) => number,
   incidents: readonly Incident[],
@@ -29,7 +32,9 @@ export function describeCounting(
   );
 }
 
-/** Says how the history's own severity labels were read, and which incidents `--impact` could not filter. */
+/**
+ * Describes how the history's own severity labels were interpreted, and which incidents `--impact` could not filter.
+ */
 export function describeSeverities(incidents: readonly Incident[], choices: Choices): string[] {
   const show = (label: string): string => (isShortLabel(label) ? quote(label) : "free text");
   const translated = IMPACTS.toReversed().flatMap((level) => {

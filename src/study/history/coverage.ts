@@ -8,8 +8,9 @@ import { pow } from "../../kernel/math/maths.js";
 import { lengthOf, within } from "./outages.js";
 
 /**
- * Shortens a period to the time that truncated files cover: time before the oldest entry of such a file is unknown, not free of outages.
- * @throws Unreadable where none of the period is covered.
+ * Shortens a period to the time that truncated files cover: time before the oldest entry of such a file is unknown, not
+ * free of outages.
+ * @throws Unreadable if none of the period is covered.
  */
 export function limitToCoverage(
   asked: Span,
@@ -59,18 +60,21 @@ export function limitToCoverage(
 const isMaintenanceList = ({ incidents }: History): boolean =>
   incidents.length > 0 && incidents.every(({ isPlanned }) => isPlanned);
 
-/** Whether two files may be parts of one record. Another status page, or a list of maintenance, does not continue a list of incidents. */
+/**
+ * Checks whether two files may be parts of one record. Another status page, or a list of maintenance, does not continue
+ * a list of incidents.
+ */
 const isSameRecord = (a: History, b: History): boolean =>
   isMaintenanceList(a) === isMaintenanceList(b) && (!a.origin || !b.origin || a.origin === b.origin);
 
-/** Whether several pages together have as many distinct entries as their total says. */
+/** Checks whether several pages together have as many distinct entries as their stated total. */
 function isComplete({ total }: Truncation, pages: readonly History[]): boolean {
   const parts = pages.flatMap(({ truncations = [] }) => truncations).filter((part) => part.total === total);
   const counts = new Map(parts.map(({ at, count = 0 }) => [at, count]));
   return total !== undefined && [...counts.values()].reduce((sum, count) => sum + count, 0) >= total;
 }
 
-/** Finds the time between a truncation and the nearest file that goes on beyond it; undefined where none does. */
+/** Finds the time between a truncation and the nearest file that continues beyond it; undefined if none does. */
 function findGapToNextFile({ missing, at }: Truncation, files: readonly History[]): Span | undefined {
   const spans = files.map(({ incidents, watched }) => around([...incidents, ...watched]));
   const beyond = spans.filter(({ from, to }) => (missing === "earlier" ? from < at : to > at));
@@ -78,13 +82,16 @@ function findGapToNextFile({ missing, at }: Truncation, files: readonly History[
   return missing === "earlier" ? { from: around(beyond).to, to: at } : { from: at, to: around(beyond).from };
 }
 
-/** A gap is reported where entries at independent, uniform times would leave one as long with less than this probability. */
+/**
+ * A gap is reported if independent, uniformly distributed entries would leave one as long with less than this
+ * probability.
+ */
 const GAP_PROBABILITY = 1e-4;
-/** Incidents come in bursts, so shorter gaps than this share of the period are common, however improbable they seem. */
+/** Incidents come in bursts, so gaps shorter than this share of the period are common, however improbable they seem. */
 const MIN_GAP_SHARE = { incidents: 0.15, checks: 0.01 };
 const MAX_GAPS = 3;
 
-/** Warns of stretches without entries that are too long to be luck: more likely, nothing was recorded then. */
+/** Warns of stretches without entries that are too long to be chance: more likely, nothing was recorded then. */
 export function describeGaps(period: Span, entries: readonly Span[], isPolled: boolean): string[] {
   const sorted = within(period, entries).sort((a, b) => a.from - b.from);
   const gaps: Span[] = [];

@@ -3,7 +3,7 @@ import { exp } from "../../kernel/math/maths.js";
 import type { Stream } from "../../kernel/random/stream.js";
 import { masterKey, Streams } from "../../kernel/random/streams.js";
 
-/** The share of periods that a prediction interval holds. */
+/** The share of periods that a prediction interval contains. */
 export const PREDICTION_LEVEL = 0.95;
 
 /** The standard deviation of the logarithm of outage durations within one service. Public records have 0.5 to 1.5. */
@@ -30,7 +30,9 @@ export const drawDrift = (stream: Stream): Factors => ({
   duration: exp(DURATION_DRIFT_SIGMA * stream.normal()),
 });
 
-/** A model does not say how well its rates and durations are known. They are taken to rest on this many outages. */
+/**
+ * A model does not say how well its rates and durations are known. They are assumed to be based on this many outages.
+ */
 const MODEL_EVIDENCE = 10;
 const RATE_ERROR = gamma({ mean: 1, shape: MODEL_EVIDENCE });
 
@@ -50,7 +52,7 @@ export function createStream(): Stream {
   return streams.of(0);
 }
 
-/** Reads the median and the equal-tailed prediction interval from sorted draws. */
+/** Returns the median and the equal-tailed prediction interval of sorted draws. */
 export function summarizeDraws(sorted: Float64Array): { median: number; low: number; high: number } {
   const tail = Math.round((sorted.length * (1 - PREDICTION_LEVEL)) / 2);
   return { median: sorted[sorted.length >> 1]!, low: sorted[tail]!, high: sorted[sorted.length - tail]! };

@@ -10,7 +10,10 @@ import { shareOfWeek } from "./serviceClock.js";
 
 /** The presets count as much as a record of this many outages, both for the rate and for the mean duration. */
 const PRIOR_OUTAGES = 2;
-/** A record of ratios has an "outage" in every step. Beyond this factor the same downtime is spread over fewer, longer outages. */
+/**
+ * A record of ratios has an "outage" in every step. Beyond this factor, the same downtime is spread over fewer, longer
+ * outages.
+ */
 const MAX_RATE_FACTOR = 100;
 const ITERATIONS = 200;
 
@@ -19,9 +22,10 @@ const round = (factor: number): number =>
   Number(Math.min(MAX_CALIBRATION, Math.max(1 / MAX_CALIBRATION, factor)).toPrecision(3));
 
 /**
- * Updates the outages of an environment by a record. The factors on their rate and on their mean duration have conjugate gamma priors
- * around 1, so the updated downtime is a weighted mean of the presets' and the record's. The record is shared between the environment
- * and the rest of the model in proportion to their downtime. Undefined where the environment adds no outages.
+ * Calibrates an environment's outages to a record by Bayesian updating. The factors on their rate and mean duration
+ * have conjugate gamma priors around 1, so the updated downtime is a weighted mean of the presets' and the record's.
+ * The record is split between the environment and the rest of the model in proportion to their downtime. Returns
+ * undefined if the environment adds no outages.
  */
 export function updateEnvironment(
   scenario: Pick<Scenario, "environment">,
@@ -30,7 +34,7 @@ export function updateEnvironment(
 ): AgainstHistory["updatedEnvironment"] {
   const current = sumUnavailability(listEnvironmentOutages(scenario));
   if (current === 0) return undefined;
-  /** The unavailability that the rest of the model has. */
+  /** The unavailability of the rest of the model. */
   const rest = Math.max(0, (1 - forecast.perService.availability.mean - current) / (1 - current));
   const presets = recalibrate(scenario, { outageRate: 1, outageDuration: 1 });
   const outageFrequency = presets.reduce((sum, one) => sum + one.rate, 0);

@@ -13,7 +13,10 @@ import { byCause, lengthOf, type Track, tallyOf, totalOf } from "./outages.js";
 import { forecastDowntime } from "./prediction.js";
 import { shareOfWeek } from "./serviceClock.js";
 
-/** What a history shows: availability, in all and by month and service, and the laws of its lives and repairs. */
+/**
+ * Analyzes an outage history: availability overall, by month and by service, and fitted distributions of time to
+ * failure and repair time.
+ */
 export function fitOf({ grounds, incidents, tracks, services, months, serviceHours, horizon }: Observed): Fit {
   const secondsPerYear = YEAR * shareOfWeek(serviceHours);
   const outages = tracks.flatMap((track) => track.outages);
@@ -63,11 +66,14 @@ export function fitOf({ grounds, incidents, tracks, services, months, serviceHou
   };
 }
 
-/** @param usual how long an outage would have lasted, where there was none. */
+/**
+ * Estimates the share of time down, with a compound Poisson confidence interval.
+ * @param meanLength the outage duration to assume if there were no outages.
+ */
 function shareDown(outages: readonly Span[], watched: number, usual: number): Estimate {
   const sum = totalOf(outages);
   const sumOfSquares = outages.reduce((all, one) => all + lengthOf(one) * lengthOf(one), 0);
-  // A time that is all one outage says nothing of the long run.
+  // A period that is one single outage says nothing about the long run.
   if (sum >= watched) return { mean: 1, low: 0, high: 1, level: DEFAULT_ASK.level };
   const events = { count: outages.length, sum, sumOfSquares };
   return { ...positiveTotalInterval([sum], watched, events, DEFAULT_ASK.level, usual, 1), mean: sum / watched };
@@ -78,7 +84,7 @@ const figuresOf = (outages: readonly Span[], watched: number, usual: number) => 
   availability: complement(shareDown(outages, watched, usual)),
 });
 
-/** The time before the first outage is none of them: nobody knows when it began. */
+/** Fits the times between outages. The time before the first outage is excluded, because its start is unknown. */
 function livesOf(tracks: readonly Track[]): Fit["life"] {
   const between = tracks.flatMap(({ outages }) => outages.slice(1).map(({ from }, i) => from - outages[i]!.to));
   const sinceLast = tracks.map(({ to, outages }) => to - (outages.at(-1)?.to ?? to)).filter((time) => time > 0);
@@ -91,7 +97,10 @@ function lawsOf(ended: readonly number[], unfinished: readonly number[]): Fit["l
   return { ended: ended.length, unfinished: unfinished.length, laws };
 }
 
-/** The mean of a fitted law with a long tail can be far from the one that was had, on which availability depends. */
+/**
+ * Formats the best-fitting distribution with the observed mean. Availability depends on that mean, and a heavy-tailed
+ * fit's own can be far from it.
+ */
 const best = ({ laws: [law] }: Fit["life"], mean: number): string =>
   lawText({ ...(law ?? { kind: "exponential", shape: 1 }), mean });
 

@@ -2,7 +2,10 @@ import { around, type Incident, type Span } from "../../importers/outages/histor
 import { subtractSpans } from "../../importers/outages/spans.js";
 import { lengthOf, type Outage, type Track, totalOf, trackOf, within } from "./outages.js";
 
-/** Builds the track of a service whose state is known only in some spans. Undefined where none of them is in the period. */
+/**
+ * Builds the track of a service whose state is known only in some spans. Returns undefined if none of them is in the
+ * period.
+ */
 export function buildSampledTrack(
   period: Span,
   known: readonly Span[],
@@ -19,8 +22,8 @@ export const sumKnownTime = (period: Span, tracks: readonly Track[]): number =>
   tracks.reduce((sum, track) => sum + totalOf(within(period, [track])) - totalOf(within(period, track.gaps ?? [])), 0);
 
 /**
- * Restates a track on a clock that stands still in its gaps, so that they count neither as up nor as down. An outage on both sides of a
- * gap becomes one. One that starts or ends unseen is censored.
+ * Restates a track on a clock that stops during its gaps, so that they count as neither up nor down. An outage on both
+ * sides of a gap becomes one. An outage whose start or end was not observed is censored.
  */
 export function removeGaps({ gaps, ...track }: Track): Track {
   if (!gaps) return track;

@@ -27,14 +27,20 @@ import {
 } from "./serviceClock.js";
 import { groupByService } from "./services.js";
 
-/** What counts of some histories. All spans are on a clock that stands still outside service hours and in gaps between samples. */
+/**
+ * The outages that count in a set of history files. All spans are on a clock that stops outside service hours and in
+ * gaps between samples.
+ */
 export interface Observed {
   readonly grounds: Pick<Fit, "files" | "period" | "of" | "notes" | "serviceHours" | "timeZone" | "unknown">;
   readonly incidents: number;
-  /** The whole, or each of a fleet. */
+  /** One track for the whole service, or one per member of a fleet. */
   readonly tracks: readonly Track[];
   readonly services: ReadonlyMap<string, Track>;
-  /** An outage over the end of a month is in both, each with its part. `seconds` is the time observed, summed over the tracks. */
+  /**
+   * An outage that spans the end of a month is split between both months. `seconds` is the time observed, summed over
+   * the tracks.
+   */
   readonly months: readonly { readonly month: string; readonly seconds: number; readonly outages: readonly Span[] }[];
   readonly serviceHours: ServiceHours | undefined;
   /** The length of the period to forecast, in seconds, if the options name one. */
@@ -44,11 +50,11 @@ export interface Observed {
 /** What the caller knows besides the user's options. */
 export interface HistoryContext {
   readonly findTimeZone: (name: string) => TimeZone | undefined;
-  /** A scenario's service hours. They apply where the history has times of day. */
+  /** A scenario's service hours. They apply if the history has times of day. */
   readonly serviceHours?: ServiceHours | undefined;
 }
 
-/** Reads files as one history, or finds all that is wrong with them. Never throws for what stands in them. */
+/** Reads files as one outage history, or returns all their problems. Never throws on bad content. */
 export function observedIn(
   sources: readonly Source[],
   options: HistoryOptions,
@@ -178,8 +184,9 @@ function observed(histories: readonly History[], choices: Choices, wantedHours: 
 }
 
 /**
- * Builds the clock by which time is counted. Entries without a time of day cannot be placed in or out of service hours: `--hours` is
- * then refused, and a scenario's hours are set aside with a note. @throws Unreadable
+ * Builds the clock by which time is counted. Entries without a time of day cannot be placed in or out of service hours:
+ * `--hours` is then rejected, and a scenario's hours are ignored with a note.
+ * @throws Unreadable
  */
 function applyServiceHours(
   wanted: ServiceHours | undefined,
@@ -211,7 +218,7 @@ function applyServiceHours(
   return { serviceHours: wanted, clock, notes };
 }
 
-/** Lists the calendar months of a period with their outages, without those in which nothing was observed. */
+/** Lists the calendar months of a period with their outages, omitting months in which nothing was observed. */
 function listMonths(period: Span, tracks: readonly Track[], zone: TimeZone, clock: ServiceClock): Observed["months"] {
   const start = (month: number): number => Math.min(period.to, Math.max(period.from, toUtc(zone, startOfMonth(month))));
   const outages = tracks.flatMap((track) => track.outages);
@@ -223,13 +230,16 @@ function listMonths(period: Span, tracks: readonly Track[], zone: TimeZone, cloc
   return months.filter(({ seconds }) => seconds > 0);
 }
 
-/** As it is given, else from the first entry to the last. @throws Unreadable where they span none. */
+/**
+ * Returns the period as given, or else from the first entry to the last.
+ * @throws Unreadable if the entries span no period.
+ */
 function periodOf(histories: readonly History[], { since, until }: Choices): Span {
   const incidents = histories.flatMap((history) => history.incidents);
   const spans = [...incidents, ...histories.flatMap(({ watched }) => watched)];
   const told = around(spans);
   const period = { from: since ?? told.from, to: until ?? told.to };
-  // One outage from its beginning to its end would be an availability of nothing.
+  // A period that consists of one outage would give zero availability.
   const isOneAtMost =
     histories.every(({ watched }) => watched.length === 0) && trackOf(told, incidents).outages.length < 2;
   const isTold = !isOneAtMost || since !== undefined || until !== undefined;
@@ -246,7 +256,9 @@ function periodOf(histories: readonly History[], { since, until }: Choices): Spa
 
 const LONGEST_YEARS = 100;
 
-/** Reads the period to forecast, such as `180d`, `6 months` or `year`, in seconds. Adds what is wrong with it to `problems`. */
+/**
+ * Parses the period to forecast, such as `180d`, `6 months` or `year`, into seconds. Appends any error to `problems`.
+ */
 function parseHorizon(given: unknown, problems: Problem[]): number | undefined {
   if (given === undefined) return undefined;
   const refuse = (message: string, suggestion = "180d"): undefined =>

@@ -2,25 +2,25 @@ import type { Incident, Span } from "../../importers/outages/history.js";
 import { CAUSES, type Cause, PLANNED_WORK } from "./causes.js";
 
 export interface Outage extends Span {
-  /** The period cuts it off, at either end. */
+  /** True if the period cuts the outage off at either end. */
   readonly isCut: boolean;
   readonly isOpen: boolean;
-  /** That of its longest incident. */
+  /** The cause of its longest incident. */
   readonly cause: Cause | undefined;
 }
 
-/** A service, or the whole, for as long as it was watched. */
+/** The outages of one service, or of the whole system, over the time that it was observed. */
 export interface Track extends Span {
-  /** In their order, and apart. */
+  /** The outages in time order, without overlaps. */
   readonly outages: readonly Outage[];
-  /** Where the service is sampled: the spans in which its state is unknown, until `removeGaps` takes them out. */
+  /** For a sampled service: the spans in which its state is unknown, until `removeUnobservedGaps` removes them. */
   readonly gaps?: readonly Span[];
 }
 
 export const lengthOf = ({ from, to }: Span): number => to - from;
 export const totalOf = (spans: readonly Span[]): number => spans.reduce((sum, span) => sum + lengthOf(span), 0);
 
-/** What of some spans lies in a period. */
+/** Clips spans to a period, dropping those outside it. */
 export const within = <One extends Span>(period: Span, spans: readonly One[]): One[] =>
   spans
     .filter(({ from, to }) =>
@@ -28,7 +28,7 @@ export const within = <One extends Span>(period: Span, spans: readonly One[]): O
     )
     .map((span) => ({ ...span, from: Math.max(span.from, period.from), to: Math.min(span.to, period.to) }));
 
-/** Incidents that overlap or touch are one outage. */
+/** Builds a track from incidents. Incidents that overlap or touch merge into one outage. */
 export function trackOf(period: Span, incidents: readonly Incident[]): Track {
   const joined: { from: number; to: number; isOpen: boolean; longest: Incident }[] = [];
   for (const incident of incidents.toSorted((a, b) => a.from - b.from)) {
@@ -52,7 +52,7 @@ export function trackOf(period: Span, incidents: readonly Incident[]): Track {
 
 export const tallyOf = (outages: readonly Span[]) => ({ outages: outages.length, downtime: totalOf(outages) });
 
-/** The causes that are named, the one with most downtime first. */
+/** Tallies outages by their named cause, most downtime first. */
 export const byCause = (outages: readonly Outage[]) =>
   CAUSES.map((cause) => ({ cause, ...tallyOf(outages.filter((one) => one.cause === cause)) }))
     .filter((one) => one.outages > 0)

@@ -12,15 +12,18 @@ import { createStream, type Factors } from "./drift.js";
 import { shareOfWeek } from "./serviceClock.js";
 
 const PERIODS = 4000;
-/** Outages drawn for one period; the total of more is as much nearer to its mean as the square root says. */
+/**
+ * The maximum number of outages drawn for one period. For more, the deviation from the mean is scaled by the square
+ * root of the count.
+ */
 const MOST = 1000;
-/** So many lengths stand for the usual ones, and as many for the share that is longest. */
+/** The number of tabulated durations for the body of the distribution, and again for its tail. */
 const POINTS = 1000;
 const TAIL = 0.01;
 
 /**
- * The downtime of many periods, sorted, in which so many outages are expected, independent of one another. Their lengths have the mean and
- * the quantiles that a model gave, and are exponential where it gave none.
+ * Draws the sorted downtimes of many periods, each with this expected number of independent outages. Durations have the
+ * mean and quantiles that a model gave, or are exponential if it gave none.
  * @param vary draws how each period differs from the model.
  */
 export function downtimesOfPeriods(
@@ -33,8 +36,8 @@ export function downtimesOfPeriods(
 }
 
 /**
- * Draws the downtime within service hours of many periods, sorted. Outages start at any moment of the week alike, and only their part
- * within service hours counts. Also returns the share of outages that have such a part.
+ * Draws the sorted downtimes within service hours of many periods. Outages start uniformly over the week, and only
+ * their part within service hours counts. Also returns the share of outages that have such a part.
  */
 export function drawServiceDowntimes(
   outages: number,
@@ -50,7 +53,7 @@ export function drawServiceDowntimes(
   };
   const stream = createStream();
   let touching = 0;
-  // Less than a microsecond is the rounding of a difference.
+  // Less than a microsecond is rounding error.
   for (let i = 0; i < SHARE_SAMPLES; i++) if (draw(stream) > 1e-6) touching++;
   return {
     periods: drawPeriods(outages, mean * shareOfWeek(hours), draw, vary),
@@ -79,7 +82,10 @@ function drawPeriods(outages: number, mean: number, draw: Sampler, vary: Variati
   }).sort();
 }
 
-/** From quantile to quantile, and on to the longest that was seen, lengths are lognormal, but bent as far as their mean asks. */
+/**
+ * Creates a sampler that is piecewise lognormal between the quantiles and up to the observed maximum, bent as needed to
+ * match the mean.
+ */
 function drawnLike({ p5, p50, p95, p99, max, count }: Quantiles, mean: number): (stream: Stream) => number {
   const scores = [1e-9, 0.05, 0.5, 0.95, 1 - TAIL, 1 - 1 / Math.max(count, 2 / TAIL), 1 - 1e-15].map(normalQuantile);
   const ends = [...[p5, p5, p50, p95, p99].map((one) => one.mean ?? max), max, max].map((end) => Math.max(1e-6, end));

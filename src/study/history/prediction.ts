@@ -14,19 +14,22 @@ import { shareOfWeek } from "./serviceClock.js";
 const DRAWS = 10_000;
 /** Beyond this many expected outages in a period, outages are drawn in batches. */
 const MAX_OUTAGES = 100;
-/** Of the outages that are still open, this many are drawn and stand for all. */
+/** The number of still-open outages that are drawn to represent all of them. */
 const MAX_OPEN = 8;
 /** With fewer outages than this, the prior shapes the forecast as much as the record does. */
 const FEW_OUTAGES = 5;
 
-/** What is assumed before the record is seen. Weights are in outages. */
+/** The prior, before the record is seen. Weights are in outages. */
 const PRIOR = {
   /** Half an outage, as in Jeffreys' prior. The time keeps a record of a few quiet hours from implying several outages a day. */
   outages: 0.5,
   uptime: 30 * DAY,
   medianDuration: HOUR,
   medianWeight: 2,
-  /** The prior's median is at most this many times the record's, or a record of blips would be forecast far above itself. */
+  /**
+   * The prior's median is at most this many times the record's; otherwise a record of brief outages would be forecast
+   * far too high.
+   */
   maxMedianRatio: 10,
   sigmaWeight: 20,
   /** The prior shortens the mean duration to no less than this share: one long outage among short ones is not explained away. */
@@ -34,8 +37,9 @@ const PRIOR = {
 };
 
 /**
- * Forecasts the downtime of the period that follows a history: its median and a 95% prediction interval, from the posterior predictive
- * distribution of Poisson outages with lognormal durations, widened for drift. Of a fleet it is the downtime of the average member.
+ * Forecasts the downtime of the period after a history: its median and a 95% prediction interval, from the posterior
+ * predictive distribution of Poisson outages with lognormal durations, widened for drift. For a fleet it is the
+ * downtime of the average member.
  * @param horizon the length of that period in calendar seconds.
  */
 export function forecastDowntime(
@@ -73,7 +77,7 @@ export function forecastDowntime(
 /** The posterior of a lognormal distribution's parameters: normal for `mu`, scaled inverse chi-square for the variance. */
 interface DurationPosterior {
   readonly mu: number;
-  /** The number of outages that `mu` rests on, the prior's included. */
+  /** The number of outages that `mu` is based on, including the prior's. */
   readonly weight: number;
   readonly variance: number;
   readonly degreesOfFreedom: number;
@@ -95,7 +99,10 @@ function estimateDurations(lengths: readonly number[]): DurationPosterior {
   return { mu: Math.max(shrunk, floor), weight, variance, degreesOfFreedom };
 }
 
-/** The length of a lognormal duration that has lasted `age` so far, once it has accumulated `hazard` more cumulative hazard. */
+/**
+ * Returns the total length of a lognormal duration that has lasted `age` so far, once it has accumulated `hazard` more
+ * cumulative hazard.
+ */
 function extendDuration(age: number, hazard: number, mu: number, sigma: number): number {
   const score = inverseLogNormalSurvivalTail(logNormalSurvivalTail((log(age) - mu) / sigma) - hazard);
   return Math.max(age, exp(mu + sigma * score));
@@ -111,7 +118,7 @@ function estimateCensoredDurations(outages: readonly Outage[]): DurationPosterio
   );
 }
 
-/** Draws the downtime of many periods of so many seconds, each with its own parameters, and sorts them. */
+/** Draws the sorted downtimes of many periods of this many seconds, each with its own parameters. */
 function drawPeriods(
   tracks: readonly Track[],
   outages: readonly Outage[],

@@ -10,23 +10,23 @@ import { countAtMost } from "../../kernel/math/bisection.js";
 import { type ServiceHours, serviceHoursOf } from "../../objectives/availability.js";
 import type { Track } from "./outages.js";
 
-/** Maps a moment to the seconds of service hours that have passed by then. The clock stands still outside those hours. */
+/** Maps a moment to the seconds of service hours that have passed by then. The clock stops outside those hours. */
 export type ServiceClock = (moment: number) => number;
 
 /** 1 January 1970 was a Thursday, three days after a Monday. */
 const EPOCH_WEEKDAY = 3;
 
-/** The share of all time that lies within service hours; 1 without any. */
+/** Returns the share of all time that lies within service hours; 1 if none are given. */
 export const shareOfWeek = (service: ServiceHours | undefined): number =>
   service ? (lengthOf(service.hours) * service.days) / (7 * DAY) : 1;
 
-/** Reads `hours` and `days` as a scenario's objectives do, and adds what is wrong with them to `problems`. */
+/** Parses `hours` and `days` as a scenario's objectives do, appending any errors to `problems`. */
 export function parseServiceHours(options: HistoryOptions, problems: Problem[]): ServiceHours | undefined {
   const read = <Value>(key: "hours" | "days", parse: (text: string) => Parsed<Value>): Value | undefined => {
     if (options[key] === undefined) return undefined;
     const parsed = parse(String(options[key]));
     if ("value" in parsed) return parsed.value;
-    // Any five days will do for a simulation, but in a history "5" in place of Sun-Thu would count the wrong ones.
+    // Any five days will do for a simulation, but in a history, "5" in place of Sun-Thu would count the wrong ones.
     const suggestion = key === "days" ? undefined : parsed.suggestion;
     problems.push({ file: `--${key}`, path: "", message: parsed.message, suggestion });
     return undefined;
@@ -53,11 +53,11 @@ export function createServiceClock(period: Span, { hours, days }: ServiceHours, 
   };
 }
 
-/** Whether any part of a span lies within service hours; a span of no length counts by its moment. */
+/** Checks whether any part of a span lies within service hours. A span of zero length counts by its moment. */
 export const touchesServiceHours = ({ from, to }: Span, clock: ServiceClock): boolean =>
   clock(to > from ? to : from + 1) > clock(from);
 
-/** Restates a track in service time, without the outages that lie wholly outside service hours. */
+/** Restates a track in service time, dropping outages that lie entirely outside service hours. */
 export function toServiceTime(track: Track, clock: ServiceClock): Track {
   const convert = <One extends Span>(span: One): One => ({ ...span, from: clock(span.from), to: clock(span.to) });
   const outages = track.outages.filter((one) => touchesServiceHours(one, clock)).map(convert);

@@ -9,16 +9,18 @@ import { Unreadable } from "../../input/source/source.js";
 const UNNAMED = "(not named)";
 const EVERY_SERVICE = /^(all( ?(services|systems|components|sites|nodes|hosts))?|everything|\*)$/i;
 
-/** The incidents of each service under its most common spelling, and what the user should know of the grouping. */
+/** Each service's incidents under its most common spelling, with notes on how they were grouped. */
 export interface Services {
   readonly incidents: ReadonlyMap<string, readonly Incident[]>;
   readonly notes: readonly string[];
 }
 
 /**
- * Groups incidents by service, ignoring case and spacing. Where only some incidents name a service, the others form one more group.
+ * Groups incidents by service, ignoring case and spacing. If only some incidents name a service, the others form one
+ * more group.
  * @param known services that exist even without an incident.
- * @param selected keeps only this service. @throws Unreadable where the history does not have it.
+ * @param selected keeps only this service.
+ * @throws Unreadable if the history does not have it.
  */
 export function groupByService(
   incidents: readonly Incident[],
@@ -36,7 +38,7 @@ export function groupByService(
   };
   const wanted = selected === undefined ? undefined : normalizeLabel(selected);
   const cells = new Set([...known, ...incidents.flatMap(({ services }) => services)].map(normalizeLabel));
-  // "shop, api" is a list where one of its parts is a service by itself; "Frankfurt, Germany" is one name.
+  // "shop, api" is a list if one of its parts is a service by itself; "Frankfurt, Germany" is one name.
   const split = (name: string): string[] => {
     const parts = name.split(/[,;|&+]| \/ | and /).map((part) => part.trim());
     const isList = parts.every(Boolean) && parts.map(normalizeLabel).some((key) => cells.has(key) || key === wanted);
@@ -84,7 +86,7 @@ export function groupByService(
   };
 }
 
-/** Whether another service's name contains the selected one, or is a likely typo of it. */
+/** Checks whether another service's name contains the selected one, or is a likely typo of it. */
 function isSimilar(name: string, selected: string): boolean {
   const [key, wanted] = [normalizeLabel(name), normalizeLabel(selected)];
   if (key === wanted) return false;

@@ -17,40 +17,48 @@ import { Blocks } from "./blocks.js";
 import type { Plan } from "./replications.js";
 import type { Seen } from "./watched.js";
 
-/** What of a sample says how much it knows. */
+/** The fields of a sample that determine its precision. */
 type Counted = Pick<Table, "replications" | "observation" | "events" | "column">;
 
+/** The reason given when the time limit ends a rare-event simulation too early. */
 export const TOO_LATE = "the time was over before enough of it was accelerated to go by (--max-time)";
 
-/** Activities of the pilot. */
+/** The number of activities in the pilot run. */
 export const PILOT_EVENTS = 3_000;
-/** Excursions of a replication, on average. */
+/** The mean number of excursions per replication. */
 const EXCURSIONS = 32;
-/** Weighted rows are skewed: fewer replications, or more looks, make sequential intervals undercover. */
+/**
+ * Weighted samples are skewed: with fewer replications, or more frequent checks, sequential confidence intervals
+ * undercover.
+ */
 const LEAST_REPLICATIONS = 100;
 const GROWTH = 0.2;
-/** More activities than that in one excursion, and too little time is left in which all is well. */
+/** With more activities than this per excursion, the cluster is too rarely fully healthy for the method to work. */
 const LONGEST_EXCURSION = 200;
 
-/** One of its activities takes as long as so many ordinary ones. */
+/** The CPU cost of a rare-event activity, in plain activities. */
 const WEIGHT = 6;
 
 const LEAST_EFFECTIVE = 100;
-/** Fewer will do where no more is asked for than they tell: n of them, all alike, tell a figure to 2/√n. */
+/**
+ * Returns the required effective sample size, which is lower for a rough precision: n equal terms give a precision of
+ * 2/√n.
+ */
 const leastEffective = ({ precision }: Target): number => Math.min(LEAST_EFFECTIVE, 4 / (precision * precision));
 const LEAST_STRIKES = 20;
 const LARGEST_SHARE = 0.05;
 const HALVES_SIGMAS = 3;
 
-/** How far to go; the seed belongs to the run. */
+/** When to stop. The seed belongs to the run. */
 type Target = Omit<Plan, "seed">;
 
 /**
- * Accelerated replications of one model, which go on from where they are when more is asked: a forecast, a first look at one of many
- * services and the answer share them. What comes out is the same as from a run of its own for each.
+ * A rare-event (importance sampling) run of one model that resumes when more replications are requested, so that the
+ * method choice, a first look at one of many services and the result can share them. Each gets the same output as from
+ * a separate run.
  */
 export class AcceleratedRun {
-  /** What a short ordinary run said beforehand, or one of a model much like this. */
+  /** The result of a short plain pilot run of this model or a similar one. */
   readonly seen: Pilot;
   private readonly observation: Observation;
   private begun: Begun | null = null;
@@ -67,9 +75,10 @@ export class AcceleratedRun {
   }
 
   /**
-   * As many replications as it takes until the unavailability of the whole is known to the precision of the plan. Their length is the run's
-   * own choice, as only long-run figures come of them. A sample is to be read before more are asked for: durations are kept in one place.
-   * @returns why it cannot be done, where all is seldom well.
+   * Runs replications until the overall unavailability reaches the plan's precision. The run chooses their length,
+   * since they yield only steady-state metrics. Read a sample before requesting more, because the duration histograms
+   * are shared.
+   * @returns the sample, or the reason for refusing, for example that the cluster is rarely fully healthy.
    */
   until(plan: Target, progress: Progress = () => {}): AcceleratedSample | { readonly refused: string } {
     const { model, seen, observation } = this;
@@ -126,7 +135,7 @@ export class AcceleratedRun {
   }
 }
 
-/** All that an accelerated replication depends on beside its number. */
+/** Everything that a rare-event replication depends on, apart from its number. */
 interface Pushed extends Seen {
   readonly reach: number;
   readonly effort: Effort;
@@ -141,19 +150,19 @@ const blockOf = task("accelerated replications", (pushed: Pushed, from: number, 
   Array.from({ length: count }, (_, i) => record(recorderOf(pushed), from + i)),
 );
 
-/** Replications so far. */
+/** The replications of a run so far. */
 class Begun {
   readonly rows: Float64Array[] = [];
   readonly failed: number[] = [];
   readonly failedSeconds: number[] = [];
   events = 0;
-  /** What they were run for last. */
+  /** The plan that they were last run for. */
   plan: Target | null = null;
-  /** The number of them at which to look next. */
+  /** The replication count at which to check the stopping rule next. */
   look = LEAST_REPLICATIONS;
   readonly reading: Acceleration;
   readonly blocks: Blocks<readonly Float64Array[]>;
-  /** The next ones, where they were made elsewhere; last first. */
+  /** The next replications, if a worker made them, in reverse order. */
   private recorded: Float64Array[] = [];
 
   constructor(pushed: Pushed) {
@@ -164,7 +173,7 @@ class Begun {
   advance(): void {
     const { reading, blocks, events } = this;
     const done = this.rows.length;
-    // The first ones tell whether it is worth going on.
+    // The first replications show whether it is worth continuing.
     if (done >= LEAST_REPLICATIONS) this.recorded = blocks.after(done, events)?.toReversed() ?? this.recorded;
     const recorded = this.recorded.pop();
     const row = recorded ? replay(reading, done, recorded) : reading.replicate(done);
@@ -176,14 +185,14 @@ class Begun {
   }
 }
 
-/** Would the plan have come this far? Replications are not taken back. */
+/** Checks whether the plan would have run at least this far, since replications cannot be undone. */
 function goesOn({ rows, plan: before }: Begun, plan: Target): boolean {
   if (plan.replications !== "auto") return rows.length <= plan.replications && rows.length <= LEAST_REPLICATIONS;
   if (rows.length <= LEAST_REPLICATIONS) return true;
   return before?.replications === "auto" && plan.precision <= before.precision && plan.maxEvents >= before.maxEvents;
 }
 
-/** Are there as many as the plan asks for? */
+/** Checks whether the plan's stopping rule is met. */
 function isEnough(begun: Begun, what: Observation, plan: Target): boolean {
   const done = begun.rows.length;
   if (done === plan.replications || (done >= LEAST_REPLICATIONS && isOver(plan))) return true;
@@ -201,8 +210,8 @@ function isPrecise({ rows, reading }: Begun, what: Observation, plan: Target): b
 }
 
 /**
- * Where outages are frequent the weights of branches spread more than outages do, and their rare heavy ones may never be seen: the
- * estimate is low then, and more sure of itself than it may be. An ordinary simulation is better there, and cheaper.
+ * Returns a doubt if plain Monte Carlo would be cheaper. When outages are frequent, the branch weights vary more than
+ * the outages do and rare heavy weights may never be drawn, so the estimate is too low and its interval too narrow.
  */
 function needless(
   rows: readonly Float64Array[],
@@ -224,14 +233,15 @@ function needless(
   ];
 }
 
-/** Unavailability of the whole, by Student's t over replications. */
+/** Estimates the overall unavailability, with a Student's t interval over replications. */
 export function acceleratedUnavailability(sample: Counted, level: number): Interval {
   return perSecond(sample.column(Column.LEVELS + DOWN), sample.observation, level);
 }
 
 /**
- * About how many activities an ordinary simulation needs for the same precision at 95 %: outages taken as a Poisson process
- * with the sizes found here, and as long as it takes until long ones that it has not seen cannot matter. +Infinity when none was found.
+ * Predicts how many activities plain Monte Carlo needs for a precision at 95% confidence. It treats outages as a
+ * Poisson process with the sizes found here, and adds enough time for unobserved long outages not to matter. Returns
+ * +Infinity if no outage was found.
  */
 export function crudeEvents(sample: Counted, eventsPerSecond: number, precision: number): number {
   const total = (column: number) => compensatedSum(sample.column(column));
@@ -247,7 +257,9 @@ export function crudeEvents(sample: Counted, eventsPerSecond: number, precision:
   return ((wanted * wanted) / effectivePerSecond + unseen / (2 * width)) * eventsPerSecond;
 }
 
-/** The same for the accelerated reading itself, by the spread of its replications. */
+/**
+ * Predicts how many activities the rare-event simulation needs for a precision, from the variance of its replications.
+ */
 export function acceleratedEvents(sample: Counted, precision: number): number {
   const { mean: centre, high } = acceleratedUnavailability(sample, 0.95);
   if (centre === null || !(centre > 0)) return Number.POSITIVE_INFINITY;
@@ -301,7 +313,10 @@ function doubts(reading: Acceleration, rows: readonly Float64Array[], what: Obse
   return list;
 }
 
-/** What the trunk saw is a lower bound: at most one run in a thousand sees so many more than are expected. */
+/**
+ * Returns a doubt if the unweighted trunk saw more outages than the weights predict, by a margin that chance gives in
+ * at most one run in a thousand.
+ */
 function fewerThanSeen(seen: number, expected: number): string[] {
   if (seen === 0 || poissonRateInterval(seen, 1, SEEN_LEVEL).low <= expected) return [];
   return [`${seen} excursions had an outage by chance where the weights expect ${expected.toPrecision(2)}`];
@@ -315,7 +330,7 @@ function spread(rows: readonly Float64Array[], what: Observation): { mean: numbe
   return { mean: centre ?? 0, error: high - (centre ?? 0) };
 }
 
-/** A number of one digit, as a forecast deserves. */
+/** Formats a predicted count with one significant digit. */
 export function rough(events: number): string {
   const digits = Number(events.toPrecision(1));
   return digits < 1e6 ? String(digits) : `${digits < 1e9 ? `${digits / 1e6} million` : digits.toExponential(0)}`;

@@ -2,15 +2,18 @@ import type { ExactOptions } from "../../metrics/exact.js";
 import type { Method } from "../../results/result.js";
 import type { Effort } from "../../solvers/rareEvent/accelerate.js";
 
-/** What of an ask or a plan says how long it may take. Nobody below the command line looks at a clock: who does, brings it along. */
+/** The time limit of a run. Code below the command line never reads a clock, so the caller supplies these functions. */
 export interface TimeLimit {
-  /** Asked now and then in "auto" replications; false ends the run with what it has. */
+  /** Polled during "auto" replications. Returning false ends the run with what it has. */
   readonly goOn?: (() => boolean) | undefined;
-  /** Milliseconds that are left, at most 0 once the time is over: what is long is cut to fit, and parts of a question share it. */
+  /**
+   * Returns the milliseconds left, at most 0 once the time is up. Long steps are shortened to fit, and the steps of a
+   * query share the time.
+   */
   readonly left?: (() => number) | undefined;
 }
 
-/** The same with a share of the time that is left now; who knows no more than when it is over goes on until then. */
+/** Limits options to a share of the time that is left now. Options with only `goOn` are returned unchanged. */
 export function withPart<A extends TimeLimit>(ask: A, part: number): A {
   const { left } = ask;
   if (!left) return ask;
@@ -19,40 +22,48 @@ export function withPart<A extends TimeLimit>(ask: A, part: number): A {
   return { ...ask, left: own, goOn: () => own() > 0 };
 }
 
-/** Is the time over? */
+/** Checks whether the time limit has been reached. */
 export const isOver = ({ goOn }: TimeLimit): boolean => goOn?.() === false;
 
-/** Known before the end: an unavailability, of each design its own, null where nothing was down; or what there is to say in words. */
+/** An interim result: an unavailability, or one per design (null if nothing was down), or a text. */
 export type SoFar = number | readonly (number | null)[] | string | null;
 
 /**
- * Told now and then how far a long run has come: replications, or other things, done and the largest number there may be, if known; who
- * wants to can ask for what is known so far.
+ * Reports the progress of a long run: the replications (or other units) done and their maximum, if known. `soFar`
+ * computes the interim result on demand.
  */
 export type Progress = (done: number, of: number | null, soFar?: () => SoFar, what?: string) => void;
 
-/** How an answer is to be found. */
+/** Options that control how a result is computed. */
 export interface Ask extends TimeLimit {
-  /** "auto": see `chooseMethod`. */
+  /** The solution method. For "auto", see `chooseSolverMethod`. */
   readonly method: Method | "auto";
   readonly replications: number | "auto";
-  /** Seconds that each replication is seen, where that is not as long as the mission: a run that was shortened is replayed by it. */
+  /** The observed seconds per replication, if shorter than the mission. Used to replay a run that was shortened. */
   readonly length?: number | undefined;
-  /** Half-width of the 95 % interval of unavailability relative to it, where replications are "auto". */
+  /**
+   * For "auto" replications: the target half-width of the 95% confidence interval of unavailability, relative to its
+   * mean.
+   */
   readonly precision: number;
-  /** Activities after which an "auto" run stops all the same. */
+  /** The number of activities after which an "auto" run stops regardless of precision. */
   readonly maxEvents: number;
-  /** Activities spent on the mean time to the first outage. */
+  /** The number of activities spent on estimating the mean time to the first outage. */
   readonly mttfEvents: number;
-  /** Confidence of the intervals. */
+  /** The confidence level of the intervals. */
   readonly level: number;
   readonly exact?: ExactOptions;
-  /** How hard an accelerated run pushes towards rare things; left out: as is best for outages that need several faults. */
+  /**
+   * How strongly a rare-event simulation biases toward rare events. The default suits outages that need several faults.
+   */
   readonly effort?: Effort;
   readonly progress?: Progress | undefined;
 }
 
-/** Every replication keeps a row of figures in memory, and is numbered in 31 bits. A run with a time limit may name more. */
+/**
+ * The maximum number of replications: each keeps a row of metrics in memory and is numbered in 31 bits. A run with a
+ * time limit may name more.
+ */
 export const MAX_REPLICATIONS = 1_000_000_000;
 
 export const DEFAULT_ASK: Ask = {

@@ -1,40 +1,51 @@
 import { type Begun, pool, type Task } from "../../kernel/tasks/task.js";
 
-/** Activities of a block: enough to be worth sending, and few enough to be lost. */
+/** The bounds on activities per block: enough to be worth dispatching, and few enough to discard. */
 const WORK = { least: 20_000, most: 1_000_000 } as const;
-/** Between these a block is a small share of what was before it: the last one is what a run waits for, or does in vain. */
+/**
+ * Within those bounds, a block is this share of the replications before it, because a run waits for its last block or
+ * wastes it.
+ */
 const SHARE = 1 / 20;
 
-/** A block, and the replication before which it ends. */
+/** A block and its exclusive end replication. */
 interface Cut<Block> {
   readonly block: Block;
   readonly end: number;
 }
 
 /**
- * The replications of a run, cut into blocks for the pool. The first ones are made alone and show how much work one is; the cuts follow
- * from that and from where the run ends, so that all but the last block that was kept of it fit any other of the same model and seed.
+ * Splits a run's replications into blocks for the pool. The first replications run locally to measure the work per
+ * replication. Block boundaries depend only on that and on where the run ends, so all stored blocks but the last can be
+ * reused by any run of the same model and seed.
  */
 export class Blocks<Block> {
-  /** Replications that may be wanted; +Infinity where the run will stop by itself. The last block ends there. */
+  /** The number of replications that may be needed; +Infinity if the run stops by itself. The last block ends there. */
   until = 0;
-  /** Activities of one; 0 until it is known. */
+  /** Activities per replication; 0 until measured. */
   private each = 0;
-  /** Where the next block begins, and where the last one ends that is under way. */
+  /** `next` is where the next block starts, and `end` where the last submitted one ends. */
   private next = 0;
   private end = 0;
-  /** A new list once the run has had enough: the pool takes the pace of each by itself, without the pauses between them. */
+  /**
+   * The submitted blocks. Each stop starts a new list, so that the pool measures each list's pace without the pauses in
+   * between.
+   */
   private begun: Cut<Begun<Block>>[] = [];
 
-  /** @param weight how long an activity takes, in those of an ordinary replication. */
+  /**
+   * Creates a scheduler for the blocks that `task` computes.
+   * @param weight the CPU cost of an activity, relative to one of a plain replication.
+   */
   constructor(
     private readonly task: (from: number, count: number) => Task<Block>,
     private readonly weight = 1,
   ) {}
 
   /**
-   * The block that begins after so many replications; null where none does, and the next one is made alone.
-   * @param work activities so far.
+   * Returns the block that starts after `done` replications, or null if none does and the next replication is to run
+   * locally.
+   * @param work the activities so far.
    */
   after(done: number, work: number): Block | null {
     if (done < this.next || work < WORK.least) return null;
@@ -55,13 +66,13 @@ export class Blocks<Block> {
     return first?.block.result() ?? null;
   }
 
-  /** The run has enough for now. */
+  /** Cancels the pending blocks, because the run has enough for now. */
   drop(): void {
     for (const { block } of this.begun) block.drop();
     this.begun = [];
   }
 
-  /** The next blocks, so many at most. */
+  /** Creates up to `max` further blocks. */
   private cuts(most: number): Cut<Task<Block>>[] {
     const cuts: Cut<Task<Block>>[] = [];
     while (cuts.length < most && this.end < this.until) {

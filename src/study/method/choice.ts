@@ -2,45 +2,52 @@ import type { Method } from "../../results/result.js";
 import { type AcceleratedRun, rough } from "./accelerated.js";
 import type { Replications } from "./replications.js";
 
-/** What can be known beforehand of a design, cheaply. Work is counted in activities. */
+/** Cheap advance measurements of a design, used to choose a method. Work is counted in activities. */
 export interface Signs {
-  /** The chain of the exact reading; null where it is too large, or was not tried as a law is not its own. */
+  /**
+   * The size of the Markov chain; null if it is too large, or was not generated because a distribution would have to be
+   * approximated.
+   */
   readonly chain: { readonly states: number; readonly replacedLaws: number } | null;
-  /** Has the user said which laws may be replaced by phases? */
+  /** True if the user has specified which distributions may be approximated by phase-type ones. */
   readonly phasesAccepted: boolean;
   /**
-   * What a short run forecasts for the precision asked, or why none can be accelerated. Activities of an accelerated one
-   * are null where an ordinary run has shown that they are not needed.
+   * The activities that a pilot run predicts for the requested precision, or why rare-event simulation is not possible.
+   * `acceleratedEvents` is null if a plain run has shown it to be unnecessary.
    */
   readonly pilot:
     | { readonly crudeEvents: number; readonly acceleratedEvents: number | null }
     | { readonly refused: string };
-  /** Activities that may be simulated. */
+  /** The number of activities that may be simulated. */
   readonly budget: number;
-  /** The accelerated replications of the forecast. */
+  /** The rare-event replications run for the prediction. */
   readonly run?: AcceleratedRun;
-  /** The first replications of an ordinary answer, where it was forecast by these. */
+  /** The first plain replications of the result, if the prediction used them. */
   readonly begun?: Replications | undefined;
 }
 
+/** The method chosen for a query, and the reason. */
 export interface Choice {
   readonly method: Method;
-  /** How single outages are seen, which the exact reading does not follow; null: not at all. */
+  /** How individual outages are sampled, which the exact solver does not track; null if they are not. */
   readonly sampling: Exclude<Method, "exact"> | null;
   readonly why: string;
-  /** Replications that have been begun, to go on from: accelerated and ordinary ones. */
+  /**
+   * Replications already started, to be continued: `run` for rare-event simulation, `started` for plain Monte Carlo.
+   */
   readonly run?: AcceleratedRun | undefined;
   readonly begun?: Replications | undefined;
 }
 
-/** What is simulated as it is, where the time was over before more was known of it. */
+/** The fallback to plain Monte Carlo when the time limit is reached before a method is chosen. */
 export const UNCHOSEN: Choice = { method: "crude", sampling: "crude", why: "the time was over" };
 
 /**
- * The rule of `--method auto`, first match: exact where the chain is small and its laws are the model's own, or the user
- * accepts phases; crude where the accelerated reading cannot be done, sees nothing, or is not needed, as the precision
- * is to be had within the budget by chance; of two that exceed it, the one that exceeds it less. That the guards of an
- * accelerated run hold is known only afterwards: where they do not, the answer is simulated as if this had said crude.
+ * Chooses the method for `--method auto`. The first match wins:
+ * - exact, if the chain is small and needs no approximation or the user accepts phase-type ones;
+ * - plain Monte Carlo, if rare-event simulation is impossible or saw no outage, or the budget suffices without it;
+ * - otherwise the simulation that needs fewer activities.
+ * If the diagnostics of a rare-event run later fail, the result falls back to plain Monte Carlo.
  */
 export function chooseMethod(signs: Signs): Choice {
   const { chain, phasesAccepted, run, begun } = signs;

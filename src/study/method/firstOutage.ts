@@ -13,25 +13,26 @@ import { isWide } from "./wide.js";
 
 const LEAST = 30;
 const MOST = 4_000;
-/** Where to start all clocks anew takes longer than to wait for an outage. */
+/** The sample limit for wide models, where resetting all clocks takes longer than waiting for an outage. */
 const MOST_WIDE = 100;
 
-/** Activities between two looks at the time that is left. */
+/** The number of activities between two checks of the time limit. */
 const GLANCE = 256;
 
 type Asked = Pick<Ask, "mttfEvents" | "level" | "goOn">;
 
 /**
- * Mean time in seconds from everything new to the first outage, each replication followed until it has one. Null when
- * fewer than 30 had one within `maxEvents` activities. The last replication is always finished, so that long ones are
- * not left out.
+ * Estimates the mean time in seconds from an all-new cluster to its first outage (MTTF), running each replication until
+ * it has one. Returns null if fewer than 30 had one within `mttfEvents` activities. The last replication always
+ * finishes, to avoid a bias against long ones.
  */
 export function meanTimeToFirstOutage(model: Model, seed: string, ask: Asked): Estimate | null {
   const { mttfEvents: maxEvents, level } = ask;
   const fromNew = { model, seed, maxEvents };
   const blocks = new Blocks((from, count) => blockOf(fromNew, from, count));
   const most = isWide(model) ? MOST_WIDE : MOST;
-  // One may take all the work that is allowed, and only this thread looks at the time.
+  // Under a time limit, stay in this thread: one replication may use the whole budget, and only this thread checks the
+  // time.
   blocks.until = ask.goOn ? 0 : Number.POSITIVE_INFINITY;
   const times: number[] = [];
   let ready: First[] = [];
@@ -55,7 +56,7 @@ interface FromNew {
   readonly maxEvents: number;
 }
 
-/** Null: there was none within the work or the time allowed. */
+/** A replication's first outage; null if there was none within the work or time allowed. */
 type First = { readonly at: number; readonly events: number } | null;
 
 const simulationOf = remembered(
@@ -83,7 +84,10 @@ const blockOf = task("first outages", (fromNew: FromNew, from: number, count: nu
   return found;
 });
 
-/** The same from replications of a study, when every one of them had an outage; null otherwise: the late ones would be missing. */
+/**
+ * Estimates the mean time to the first outage from a study's replications. Returns null unless all had an outage, since
+ * the late ones would be missing.
+ */
 export function meanFirstOutage(sample: Sample, level: number): Estimate | null {
   const times = sample.column(Column.FIRST_OUTAGE);
   const isComplete = times.length >= LEAST && times.every((time) => time < Number.POSITIVE_INFINITY);

@@ -5,23 +5,27 @@ import type { Observation } from "../../solvers/simulation/observers/observation
 import { mostEvents, type Pace } from "../../solvers/simulation/tooManyEvents.js";
 import type { Ask, TimeLimit } from "./ask.js";
 
-/** Fewer replications tell little of how much they differ: where the work allowed is over before, shorter ones are made. */
+/** Fewer replications say little about their variance. If the budget would end before this many, they are shortened. */
 const MANY = 20;
-/** Room for one that has more activities than the first. */
+/** Headroom for a replication that has more activities than the first. */
 const ROOM = 1.2;
-/** Activities of a replication that is never too long: to start one is work as well. */
+/** A replication with this many activities is never too long, since starting one is work too. */
 const SHORT = 10_000;
-/** Activities between two looks at the time that is left, and the least of it, in milliseconds, that a replication gets. */
+/**
+ * The number of activities between two checks of the time limit. `MIN_TIME_MS` is the least time that a replication
+ * gets.
+ */
 const GLANCE = 200;
 const LEAST_TIME = 300;
-/** The most: so much later than asked a run may end. */
+/** The most time that a replication gets, and thus how far a run may overshoot its time limit. */
 const MOST_TIME = 1000;
 
-/** Thrown out of a first replication that is so long that few of them could be made. */
+/** Thrown when the first replication is so long that only a few would fit the budget. */
 export class TooLong extends Error {
   /**
-   * @param reach seconds of the model, warm-up included, that one may last.
-   * @param hurried it is the time that is short, not the work.
+   * Creates the error.
+   * @param maxSeconds the simulated time that one replication may last, including warm-up.
+   * @param isTimeLimited true if the time limit was exceeded, rather than the event budget.
    */
   constructor(
     readonly reach: number,
@@ -31,15 +35,15 @@ export class TooLong extends Error {
   }
 }
 
-/** Thrown out of an only one when the time is over. */
+/** Thrown from a run's only replication when the time limit is reached. */
 export class OutOfTime extends Error {}
 
 type Allowed = TimeLimit & Pick<Ask, "maxEvents" | "replications">;
 
 /**
- * Looks whether a first replication is short enough, by the activities or the time that many of them may take.
- * @param models that share the time.
- * @throws TooLong where it is not.
+ * Creates a check that the first replication is short enough for many to fit the event budget or time limit. The check
+ * throws `SimulationRunTooLongError` otherwise.
+ * @param models the number of models that share the time.
  */
 export function paceOfFirst({ maxEvents, replications, left }: Allowed, models: number): Pace {
   const each = replications === "auto" ? Math.max(SHORT, maxEvents / MANY) : Number.POSITIVE_INFINITY;
@@ -55,7 +59,7 @@ export function paceOfFirst({ maxEvents, replications, left }: Allowed, models: 
   };
 }
 
-/** Looks at the time in one that is alone. @throws OutOfTime */
+/** Creates a check of the time limit for a run's only replication. The check throws `OutOfTimeError`. */
 export function paceOfOnlyOne({ left }: TimeLimit, otherwise: Pace): Pace {
   if (!left) return otherwise;
   return (events, now, end) => {
@@ -66,8 +70,8 @@ export function paceOfOnlyOne({ left }: TimeLimit, otherwise: Pace): Pace {
 }
 
 /**
- * The same, seen for less time: whole years, where there is time for one. What is not seen yet is not shorter than what is, unless
- * nobody has the time (`hurried`): then the start may not be forgotten when the long run begins.
+ * Shortens an observation, to whole years if at least one fits. The observed time stays at least as long as the
+ * warm-up, except under a time limit, where the initial bias may then remain.
  */
 export function shorter(what: Observation, { reach, hurried }: TooLong): Observation {
   const from = untilForgotten(what);
@@ -79,19 +83,22 @@ export function shorter(what: Observation, { reach, hurried }: TooLong): Observa
 
 const untilForgotten = ({ warmup, cycle = 0 }: Observation): number => warmup + cycle / 2;
 
-/** The same, seen for so many seconds at most; where these are fewer than it takes to forget the start, as many are left out before. */
+/**
+ * Limits the observed time to `length` seconds. If that is less than the warm-up, the warm-up is cut to the same
+ * length.
+ */
 export function ofLength(what: Observation, length: number): Observation {
   const horizon = Math.min(what.horizon, length);
   return length < untilForgotten(what) ? { ...what, warmup: length, cycle: 0, horizon } : { ...what, horizon };
 }
 
-/** The length that made one of the other; none where it was left as it is. */
+/** Returns the `length` that shortened the requested observation to the actual one; empty if it was not shortened. */
 export function lengthOf(seen: Observation, asked: Observation): { readonly length?: number } {
   if (seen.warmup < asked.warmup) return { length: seen.warmup };
   return seen.horizon < asked.horizon ? { length: seen.horizon } : {};
 }
 
-/** What is said of replications that are not as many, or not as long, as they were asked to be. */
+/** Returns notes on replications that are fewer or shorter than requested. */
 export function lengthNotes(
   { replications, observation: seen }: Pick<Table, "replications" | "observation">,
   asked: Observation,

@@ -13,28 +13,30 @@ import { OutOfTime, ofLength, paceOfFirst, paceOfOnlyOne, shorter, TooLong } fro
 import { Rows } from "./rows.js";
 import { requireFeasibleLength, type Seen, Watched } from "./watched.js";
 
-/** How many replications, and when to stop. */
+/** How many replications to run, and when to stop. */
 export interface Plan extends TimeLimit, Pick<Ask, "replications" | "length" | "precision" | "maxEvents" | "level"> {
   readonly seed: string;
-  /** True where the single years of each replication are read. */
+  /** True if each replication's individual years are needed. */
   readonly byYear?: boolean;
-  /** True where nobody reads durations: they are not collected. */
+  /** True to skip collecting durations. */
   readonly isUntimed?: boolean;
-  /** True: "auto" goes on to a power of two, so that runs which are much alike have as many, and meet the same failures. */
+  /**
+   * If true, "auto" continues to a power of two, so that similar runs have equal counts and share their random numbers.
+   */
   readonly inPowersOfTwo?: boolean;
 }
 
-/** Starting a replication costs about as much as this many activities; they are counted as such. */
+/** Starting a replication costs about as much as this many activities, and is counted as such. */
 const START_WORK = 16;
 
 /**
- * Replications 0, 1, 2… of one model, and whether they are enough. That depends only on rows of lower numbers, and work
- * is counted in activities, so the same seed stops at the same replication everywhere.
+ * Runs the replications 0, 1, 2… of one model under a sequential stopping rule. The rule uses only earlier replications
+ * and counts work in activities, so the same seed stops at the same replication on every machine.
  */
 export class Replications {
-  /** Have there been as many as the plan asks for? It may be carried further. */
+  /** True once the plan's stopping rule is met. The run can still be continued. */
   enough = false;
-  /** Activities so far. */
+  /** The number of activities so far. */
   events = 0;
   private readonly watched: Watched;
   private readonly watch: Watch;
@@ -47,7 +49,7 @@ export class Replications {
     private plan: Plan,
   ) {
     const seen = { model, observation, seed: plan.seed, byYear: plan.byYear, isUntimed: plan.isUntimed };
-    // Under a time limit a replication that is too long is shortened instead.
+    // Under a time limit, a replication that is too long is shortened instead.
     if (!plan.left) requireFeasibleLength(seen);
     this.watched = new Watched(seen);
     this.watch = this.watched.watch;
@@ -58,36 +60,41 @@ export class Replications {
     return this.rows.count;
   }
 
-  /** Seconds that each is observed. */
+  /** The observed seconds per replication. */
   get horizon(): number {
     return this.observation.horizon;
   }
 
-  /** Share of the time in which the whole was down; null where it never was. */
+  /** The share of time in which the whole system was down; null if it never was. */
   get unavailability(): number | null {
     const { rows, observation } = this;
     return compensatedSum(rows.column(Column.LEVELS + DOWN)) / (rows.count * observation.horizon) || null;
   }
 
   /**
-   * Of the newest one: the longest recovery in each whole year of each
-   * service, for each class of disruption; seconds, 0 where nothing was down.
+   * For the latest replication: the longest recovery in each whole year, per service and disruption class, in seconds;
+   * 0 if nothing was down.
    */
   get worstOfYears(): Float64Array {
     return this.watch.worstOfYears;
   }
 
-  /** Of the newest one, seconds down and the money that they cost in each whole year, averaged over the services. */
+  /**
+   * For the latest replication: the seconds of downtime and their cost in each whole year, averaged over the services.
+   */
   get ofYears(): { readonly down: Float64Array; readonly cost: Float64Array } {
     return { down: this.watch.downOfYears, cost: this.watch.costOfYears };
   }
 
-  /** So many will be asked for without a look at the sample in between: others may work ahead. */
+  /** Announces that this many replications will run before the sample is read, so that workers can run ahead. */
   foresee(replications: Plan["replications"]): void {
     this.watched.blocks.until = replications === "auto" ? Number.POSITIVE_INFINITY : replications;
   }
 
-  /** Runs the next one; an only one, unless the time is over before its end. @throws what `pace` throws. */
+  /**
+   * Runs the next replication. A run's only replication is abandoned if the time limit is reached.
+   * @throws whatever `check` throws.
+   */
   advance(pace = this.pace): void {
     const { rows, plan, watched } = this;
     try {
@@ -112,19 +119,22 @@ export class Replications {
     }
   }
 
-  /** One of several is waited for: the first has shown that it is short, and durations are kept of all in one place. */
+  /**
+   * One of several replications always runs to its end: the first has shown that they are short, and all share the
+   * duration histograms.
+   */
   private get pace(): Pace {
     const { plan } = this;
     return plan.replications === 1 ? paceOfOnlyOne(plan, mostEvents) : mostEvents;
   }
 
-  /** The same, to be carried on in the time that others have left. */
+  /** Sets a new time limit, to continue the run in the time that other steps have left. */
   within({ left, goOn }: TimeLimit): this {
     this.plan = { ...this.plan, left, goOn };
     return this;
   }
 
-  /** What there is so far. */
+  /** Returns the sample so far. */
   sample(): Sample {
     const { counted, plan } = this;
     const all = this.watched.settled().durations();
@@ -142,7 +152,7 @@ export class Replications {
     };
   }
 
-  /** The same without durations. */
+  /** The sample so far, without durations. */
   get counted(): Counted {
     const { rows, model, observation } = this;
     return {
@@ -155,7 +165,7 @@ export class Replications {
   }
 }
 
-/** Runs replications until there are enough; `begun` are the first of them, where somebody has looked before. */
+/** Runs plain Monte Carlo replications until the plan is met, continuing from `started` if given. */
 export function replicate(
   model: Model,
   observation: Observation,
@@ -179,8 +189,8 @@ export function replicate(
 }
 
 /**
- * Begins replications of some models, all of the same length: as long as is asked, or shorter where only few of these could be made
- * with the work or in the time allowed. A number of them that is asked for is made whatever work they are.
+ * Starts runs of several models with equal replication length: as requested, or shorter if only a few replications
+ * would fit the event budget or time limit. A fixed number of replications ignores the event budget.
  */
 export function beginTogether(given: readonly Seen[], plan: Omit<Plan, "seed">): Replications[] {
   const { length, replications, left } = plan;
@@ -203,7 +213,7 @@ export function beginTogether(given: readonly Seen[], plan: Omit<Plan, "seed">):
   }
 }
 
-/** Two replications are the least from which an interval can be made. */
+/** A confidence interval needs at least two replications. */
 const LEAST = 2;
 
 function preciseEnough(sample: Counted, plan: Plan): boolean {
@@ -212,7 +222,7 @@ function preciseEnough(sample: Counted, plan: Plan): boolean {
   return precisionReached(sample.replications, estimate, effectiveEvents(events), { relative: plan.precision });
 }
 
-/** Is it clear of each class of disruption whether the recovery time is kept as often as it has to be? */
+/** Checks whether, for every disruption class, the confidence interval decides if the RTO is met often enough. */
 function isTold(sample: Counted, { level }: Plan): boolean {
   const { rto, rtoKept } = sample.observation;
   if (rtoKept === undefined) return true;
@@ -223,7 +233,7 @@ function isTold(sample: Counted, { level }: Plan): boolean {
   });
 }
 
-/** Long-run unavailability of the whole, with its interval. */
+/** Estimates the steady-state unavailability of the whole system, with its confidence interval. */
 function unavailability(sample: Counted, level: number) {
   const { horizon, unseenOutage = UNSEEN_OUTAGE } = sample.observation;
   return downtimeInterval(sample.column(Column.LEVELS + DOWN), horizon, outageEvents(sample), level, unseenOutage, 1);

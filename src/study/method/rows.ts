@@ -1,16 +1,22 @@
 import { withRoom } from "../../kernel/portable.js";
 
 const EMPTY = new Float64Array(0);
-/** Rows that are sorted into the columns at once: to write one number into each of them would miss the cache of a processor every time. */
+/**
+ * Rows are transposed into the columns in batches of this size: writing one number to each column would miss the CPU
+ * cache every time.
+ */
 const AT_ONCE = 32;
 
-/** A table of numbers that grows by rows and is kept by columns, as it is read. Most columns hold nothing but zeros, and take no room. */
+/**
+ * A table of numbers that is appended by rows and stored by columns, as it is read. Most columns are all zero and take
+ * no memory.
+ */
 export class Rows {
   count = 0;
-  /** Behind the end of each stand zeros. */
+  /** Values past the end of a column's array are zero. */
   private readonly columns: Float64Array[];
   private zeros = EMPTY;
-  /** The last rows, end to end, and how many came before them. */
+  /** The latest rows, concatenated. `flushed` counts the rows before them. */
   private readonly newest: Float64Array;
   private sorted = 0;
 
@@ -24,7 +30,7 @@ export class Rows {
     if (this.count - this.sorted === AT_ONCE) this.sort();
   }
 
-  /** One column, as it is so far: not to be written to. */
+  /** Returns a view of one column so far. The caller must not modify it. */
   column(index: number): Float64Array {
     const { columns, count } = this;
     if (this.sorted < count) this.sort();

@@ -1,10 +1,10 @@
 import { pool, resultsOf, type Task } from "../../kernel/tasks/task.js";
 import { type Ask, DEFAULT_ASK, withPart } from "./ask.js";
 
-/** A question, waiting to be told how it is to be answered. */
+/** Creates a query's task from its run options. */
 type Asking<Result> = (ask: Ask) => Task<Result>;
 
-/** Of questions that are long, so few would leave cores idle: they are answered one after another, each by all. */
+/** Up to this many long queries would leave cores idle, so they run one after another, each on all cores. */
 const FEW = 64;
 const MANY_REPLICATIONS = 5_000;
 
@@ -12,13 +12,13 @@ const isLong = ({ replications, maxEvents }: Ask): boolean =>
   replications === "auto" ? maxEvents > DEFAULT_ASK.maxEvents : replications > MANY_REPLICATIONS;
 
 interface Sharing {
-  /** Among how many the time is shared that is left for the one of this number; it and those after it unless told. */
+  /** Returns how many queries share the time that is left when query `index` starts. Default: it and those after it. */
   readonly among?: (one: number) => number;
-  /** True where these are what shards divide. */
+  /** True if these are the tasks that shards divide. */
   readonly isBulk?: boolean;
 }
 
-/** The answers to questions that know nothing of one another, in their order. Under a time limit they are found in this thread. */
+/** Yields the results of independent queries in order. Under a time limit they run in this thread. */
 export function* answersTo<Result>(
   questions: readonly Asking<Result>[],
   ask: Ask,
@@ -28,7 +28,7 @@ export function* answersTo<Result>(
     for (const [i, asking] of questions.entries()) yield asking(withPart(ask, 1 / among(i))).run();
     return;
   }
-  // Only this thread tells how far it has come.
+  // Only this thread reports progress.
   const { progress: _, ...exact } = ask.exact ?? {};
   const quiet = { ...ask, progress: undefined, exact };
   const staysHere = questions.length <= FEW && isLong(ask);

@@ -13,25 +13,34 @@ import type { Signs } from "./choice.js";
 import { Replications } from "./replications.js";
 import { isWide, worthTrying } from "./wide.js";
 
-/** Chains that take no time: a second, mission included. */
+/** Chains with up to this many states solve in about a second, including the mission. */
 const SMALL = 500;
-/** Activities of the ordinary run that forecasts first, and the replications they are spread over, or fewer of the length that is asked. */
+/**
+ * The plain pilot run: its activities and the replications they are spread over. It uses fewer, down to `min`, if they
+ * can then have the requested length.
+ */
 const GLANCE = { events: 100_000, replications: 10, least: 4 } as const;
-/** Years of a service that are glanced at in one replication, where next to nothing fails: of each its worst is kept. */
+/**
+ * The maximum service time in one pilot replication. It matters where almost nothing fails, because each year's worst
+ * recovery is stored.
+ */
 const LONGEST = 100_000 * YEAR;
-/** Replications of the accelerated run that forecasts next: a first look, and further ones where that does not settle it. */
+/** The replication counts of the rare-event pilot: a first stage, and further ones if that is inconclusive. */
 const LOOKS = [8, 30, 100] as const;
-/** Clocks weighed in an excursion, about, beyond which even a look takes long. */
+/** The approximate number of clocks weighted per excursion beyond which even a pilot is slow. */
 const MOST_WEIGHED = 5_000;
-/** A look settles it when it rests on that many outages and leaves that much of the budget. */
+/** A pilot is conclusive if it is based on this many outages and needs at most 1/`BUDGET_MARGIN` of the budget. */
 const TERMS = 30;
 const MARGIN = 4;
-/** Of a glance, whose error is known: standard errors of a variance found from so many outages. */
+/** The safety margin of the plain pilot, in standard errors of a variance estimated from its outages. */
 const SIGMAS = 3;
 
-/** Looks at a model for the choice of a method. What it finds depends on the seed, never on a clock or on `replications`. */
+/**
+ * Measures a model in order to choose a method. The result depends on the seed, never on a clock or on `replications`.
+ */
 export function signsOf(model: Model, what: Observation, seed: string, asked: Ask): Signs {
-  // Of all but the widest models it takes a second at most, and a run that is replayed without a limit must choose alike.
+  // Ignore the time limit except for the widest models: this takes a second at most, and a replay without a limit must
+  // make the same choice.
   const ask = isWide(model) ? asked : { ...asked, goOn: undefined, left: undefined };
   const run = new AcceleratedRun(model, what, seed, ask.effort, pilot(model, masterKey(seed), PILOT_EVENTS, ask.goOn));
   const { seen } = run;
@@ -47,13 +56,16 @@ export function signsOf(model: Model, what: Observation, seed: string, asked: As
   };
 }
 
-/** Can a model be solved whatever else is known of it, as its chain is small and every law its own? */
+/**
+ * Checks whether a model can be solved exactly: its chain is small, and no distribution needs an approximation that the
+ * user has not accepted.
+ */
 export function isSolvable(model: Model, seed: string, ask: Ask): boolean {
   const chain = chainOf(model, ask, pilot(model, masterKey(seed), GLIMPSE));
   return chain !== null && (chain.replacedLaws === 0 || arePhasesAccepted(ask));
 }
 
-/** Activities in which most laws that are no chain's own have been met. */
+/** The number of activities within which most non-exponential distributions are encountered. */
 const GLIMPSE = 100;
 
 const arePhasesAccepted = ({ exact }: Ask): boolean => Object.keys(exact?.phases ?? {}).length > 0;
@@ -67,7 +79,9 @@ function chainOf(model: Model, ask: Ask, { remembering }: Pilot): Signs["chain"]
   });
 }
 
-/** A short ordinary run: if it sees outages enough, nothing needs to be drawn more often, and that is soon known. */
+/**
+ * A short plain Monte Carlo run. If it sees enough outages, it quickly shows that importance sampling is unnecessary.
+ */
 class Glance {
   private readonly run: Replications;
   private readonly replications: number;
@@ -89,7 +103,7 @@ class Glance {
     this.run = new Replications(model, { ...what, horizon }, { ...ask, seed });
   }
 
-  /** What it forecasts; null where it has seen too little, or that it would take too long. */
+  /** Predicts the activities needed; null if the pilot saw too few outages or plain Monte Carlo would take too long. */
   says(): Signs["pilot"] | null {
     const { run, replications, eventsPerSecond, ask } = this;
     while (run.done < replications && !run.enough) {
@@ -105,22 +119,26 @@ class Glance {
     return null;
   }
 
-  /** The first replications of an ordinary answer, where these are just that. */
+  /** The pilot's replications, if they can serve as the first ones of the result. */
   get begun(): Replications | undefined {
     const { run, what } = this;
     return run.horizon === what.horizon && !run.enough ? run : undefined;
   }
 }
 
-/** Every step of a branch weighs every clock that runs: with thousands of nodes that age an ordinary simulation is quicker. */
+/**
+ * Refuses rare-event simulation of wide models. Every step of a branch weights every running clock, so with thousands
+ * of aging nodes plain Monte Carlo is faster.
+ */
 function tooWide({ outcome, eventsPerExcursion, clocks }: Pilot): Signs["pilot"] | null {
   if (outcome !== "excursions" || eventsPerExcursion * clocks <= MOST_WEIGHED) return null;
   return { refused: `${clocks} clocks run at once, too many to weigh (--method accelerated does it all the same)` };
 }
 
 /**
- * Where several faults must come together and one of them is much rarer than others, what strikes often is drawn too often, and few heavy
- * branches make up the downtime. That is seen by a forecast beyond the budget; faults that are drawn nearly alike may then need less.
+ * A tuning that draws faults with nearly equal probability (balanced failure biasing), tried when the prediction
+ * exceeds the budget. If an outage needs several faults and one is much rarer, the default oversamples the frequent
+ * ones, and a few heavy branches make up the downtime.
  */
 const EVENLY: Effort = { ...EFFORT, balance: 0.8 };
 

@@ -9,18 +9,19 @@ import type { Law } from "../../kernel/distributions/law.js";
 
 const sections = Object.values(SECTIONS);
 
-/** Mean repairs (or other delays) that must pass until a start with everything new is forgotten. */
+/** The number of mean repair times (or other delays) after which the all-new initial state no longer matters. */
 const DELAYS = 20;
-/** Mean lives, where a life remembers its age. */
+/** The number of mean lifetimes to wait if lifetimes are not memoryless. */
 const LIVES = 3;
-/** Seconds that nobody waits longer than: what lives, or lasts, so long is hardly met in a replication. */
+/** The longest warm-up, in seconds. Anything that lives or lasts this long hardly occurs in a replication. */
 export const MOST = 1000 * YEAR;
 
 /**
- * Seconds to discard before the long run. With memoryless lives a cluster forgets its start after a few repairs; with
- * others only when each part has been renewed some times; and where it matters which node serves, by class, rack, vote or failure domain, or
- * pods gather where room was left, it takes that long until each slot has moved to where it will be on average: by class its longest life,
- * else until nodes have failed.
+ * Computes the warm-up to discard before the steady state, in seconds. With memoryless lifetimes a cluster forgets its
+ * initial state after a few repairs; with others, only after each component has been renewed several times. If it
+ * matters which node serves (by class, rack, vote or failure domain), or pods accumulate where there was room, slots
+ * must also reach their steady-state placement: after the longest lifetime for classes, otherwise after some node
+ * failures.
  */
 export function defaultWarmup(spec: ClusterSpec): number {
   const ageing = livesOfNodes(spec).filter((life) => spec.classes.length > 1 || life.kind !== "exponential");
@@ -33,8 +34,9 @@ export function defaultWarmup(spec: ClusterSpec): number {
 }
 
 /**
- * Seconds in which a life is renewed, about: its mean, but where many fail early and few grow very old it takes as long as those live. What is
- * met at a random time is left for (1 + σ²/μ²)/2 means (the inspection paradox), which the excess of early failures takes once more to fade.
+ * Estimates the seconds in which a lifetime is renewed: its mean, or longer if many fail early and a few grow very old.
+ * The residual life at a random time is (1 + σ²/μ²)/2 means (the inspection paradox), and the excess of early failures
+ * takes that factor once more to fade.
  */
 function renewedWithin({ mean, variance }: Law): number {
   if (!Number.isFinite(mean)) return 0;
@@ -45,13 +47,19 @@ function renewedWithin({ mean, variance }: Law): number {
 const livesOfNodes = (spec: ClusterSpec): Law[] => spec.classes.flatMap((kind) => kind.modes.map((mode) => mode.life));
 const livesBeside = (spec: ClusterSpec): Law[] => sections.flatMap((section) => section.lives?.(spec) ?? []);
 
-/** Is there nothing beside the nodes that fails or comes, and could strike several of them at once? */
+/** Checks whether only nodes fail, so that no other event can hit several of them at once. */
 export const failsByNodes = (spec: ClusterSpec): boolean => livesBeside(spec).length === 0;
 
-/** Standard deviation of a life, as a share of its mean, below which even `LIVES` of them leave the time of the next one known. */
+/**
+ * The coefficient of variation below which a lifetime is so regular that the next failure is still predictable after
+ * `WARMUP_LIFETIMES` renewals.
+ */
 const REGULAR = 0.3;
 
-/** The longest interval at which something comes regularly, such as planned work or the end of a fixed life; 0 where nothing does. */
+/**
+ * Returns the longest interval of anything that recurs regularly, such as planned work or the end of a fixed lifetime;
+ * 0 if nothing does.
+ */
 export function longestCycle(spec: ClusterSpec): number {
   const regular = [...livesOfNodes(spec), ...livesBeside(spec)].filter(
     ({ mean, variance }) => mean < MOST && variance < (REGULAR * mean) ** 2,
@@ -60,14 +68,14 @@ export function longestCycle(spec: ClusterSpec): number {
 }
 
 /**
- * Do lives hardly vary, so that what was new together is old together, for decades? Rounds of planned work meet the service alike at whatever
- * moment they come.
+ * Checks whether lifetimes vary so little that components which start new together age together for decades.
+ * Maintenance that replaces nothing does not count: its effect is the same at any moment.
  */
 export function goesByAge({ maintenance = [], ...rest }: ClusterSpec): boolean {
   return longestCycle({ ...rest, maintenance: maintenance.filter(({ replaces }) => replaces.length > 0) }) > 0;
 }
 
-/** Does it not matter which node serves? */
+/** Checks whether it makes no difference which node serves. */
 function areNodesAlike(spec: ClusterSpec): boolean {
   const { network, quorum, pods, sites = [], nodes } = spec;
   const isOneRack = (network?.racks.length ?? 1) === 1;
@@ -78,8 +86,9 @@ function areNodesAlike(spec: ClusterSpec): boolean {
 }
 
 /**
- * Mean time until a node fails in any way that moves its slot. Of kinds of nodes, by class and place, the two that fail least count: work that
- * stays on one of them leaves it only for another, and it is forgotten which was the first as fast as the two fail together.
+ * Returns the mean time until a node fails in a way that moves its slot. Among the kinds of node (by class and failure
+ * domain), the two that fail least decide: work moves between them, and the initial placement is forgotten at their
+ * combined failure rate.
  */
 function betweenFailures({ classes, sites = [], nodes, commonCause, disruptions = [] }: ClusterSpec): number {
   const domains = innermost(sites, nodes);
@@ -100,7 +109,10 @@ function betweenFailures({ classes, sites = [], nodes, commonCause, disruptions 
   return first + second > 0 ? 2 / (first + second) : 0;
 }
 
-/** How often a mode takes a node, a second: seldom where parts of it are redundant, and replaced while it runs, or a restart helps. */
+/**
+ * Returns the rate per second at which a failure mode takes a node down. Hot-swapped redundant components and
+ * successful restarts lower it.
+ */
 function takesNode({ life, parts: { count, need, swap, nodeDown }, restarts = [] }: FailureModeSpec): number {
   let rate = count / life.mean;
   for (let failed = 1; failed <= count - need && nodeDown === undefined; failed++) {
@@ -110,7 +122,10 @@ function takesNode({ life, parts: { count, need, swap, nodeDown }, restarts = []
   return restarts.reduce((left, { helps }) => left * (1 - helps), rate);
 }
 
-/** Mean of the longest repair, rebuild or manual recovery: what an outage that was never seen might have lasted. */
+/**
+ * Returns the mean of the longest repair, rebuild or manual recovery: how long an outage that was never observed might
+ * have lasted.
+ */
 export function longestRepair(spec: ClusterSpec): number {
   return longest(delays(spec));
 }

@@ -10,18 +10,18 @@ import { handlersOf, Watch } from "../../solvers/simulation/watch.js";
 import { Blocks } from "./blocks.js";
 import { OutOfTime } from "./length.js";
 
-/** A model, and what is to be seen of it. */
+/** A model and what to observe in its replications. */
 export interface Seen {
   readonly model: Model;
   readonly observation: Observation;
   readonly seed: string;
-  /** True where the single years of each replication are read. */
+  /** True if each replication's individual years are needed. */
   readonly byYear?: boolean | undefined;
-  /** True where nobody reads durations: they are not collected. */
+  /** True to skip collecting durations. */
   readonly isUntimed?: boolean | undefined;
 }
 
-/** Replications in a row: what a watch showed after each, end to end, and the durations of all. */
+/** Consecutive replications: the observer's outputs after each, concatenated, and the durations of all. */
 interface Block {
   readonly shown: Float64Array;
   readonly durations: readonly (readonly Float64Array[])[];
@@ -32,10 +32,13 @@ const handlersFor = remembered(
   new WeakMap(),
 );
 
-/** A replication keeps figures for each year of each service, which at this limit take several gigabytes. */
+/** A replication keeps metrics for each year of each service, which take several gigabytes at this limit. */
 const MAX_SERVICE_YEARS = 100_000_000;
 
-/** @throws TooMuch before it allocates anything, if a replication would not fit into memory. */
+/**
+ * Creates the observer of a model's replications.
+ * @throws TooLargeError before allocating anything, if a replication would not fit into memory.
+ */
 function watchOf(seen: Seen): Watch {
   const services = seen.model.services.count;
   const years = Math.floor(seen.observation.horizon / YEAR);
@@ -49,13 +52,13 @@ function watchOf(seen: Seen): Watch {
   return new Watch(handlersFor(seen), seen.observation, !seen.isUntimed);
 }
 
-/** Up to this size the yearly figures take less than 100 MB. */
+/** Up to this size the yearly metrics take less than 100 MB. */
 const CHEAP_SERVICE_YEARS = 1_000_000;
 
 /**
- * Refuses a replication with too many events before memory is allocated for all its years, by simulating its beginning under a shorter
- * horizon. Does nothing where that memory is small.
- * @throws TooManyEvents
+ * Rejects a replication with too many events before memory is allocated for all its years, by simulating its start
+ * under a shorter horizon. Does nothing if that memory is small.
+ * @throws if the replication would have too many events.
  */
 export function requireFeasibleLength(seen: Seen): void {
   const { warmup, horizon } = seen.observation;
@@ -80,7 +83,7 @@ const shownBy = ({ row, worstOfYears, downOfYears, costOfYears }: Watch, { byYea
 
 const blockOf = task("replications", (seen: Seen, from: number, count: number): Block => {
   const watch = watchOfBlocks(seen);
-  // Those of a block that ended in an error.
+  // Discard durations left over from a block that ended in an error.
   watch.takeDurations();
   const lists = shownBy(watch, seen);
   const shown = new Float64Array(count * lists.reduce((sum, { length }) => sum + length, 0));
@@ -94,13 +97,13 @@ const blockOf = task("replications", (seen: Seen, from: number, count: number): 
   return { shown, durations: watch.takeDurations() };
 });
 
-/** Replications 0, 1, 2… as one watch sees them, whoever has simulated them. */
+/** Delivers the replications 0, 1, 2… through one observer, whether they were simulated locally or by workers. */
 export class Watched {
   readonly watch: Watch;
   readonly blocks: Blocks<Block>;
   private readonly lists: readonly Float64Array[];
   private done = 0;
-  /** The block that is being read, its first replication, and the place in it. */
+  /** The block being read, its first replication, and the read offset in it. */
   private block: Block | null = null;
   private from = 0;
   private at = 0;
@@ -111,7 +114,11 @@ export class Watched {
     this.blocks = new Blocks((from, count) => blockOf(seen, from, count));
   }
 
-  /** The row of the next one. @param work activities so far. @throws what `pace` throws. */
+  /**
+   * Returns the row of the next replication.
+   * @param work the activities so far.
+   * @throws whatever `check` throws.
+   */
   next(work: number, pace: Pace): Float64Array {
     if (!this.block) {
       this.block = this.blocks.after(this.done, work);
@@ -124,7 +131,10 @@ export class Watched {
     return this.watch.row;
   }
 
-  /** The watch with the durations of all so far. Those of a block cannot be taken apart: what has been read of it is simulated again. */
+  /**
+   * Returns the observer with the durations of all replications so far. A block's durations cannot be split, so the
+   * part of it already read is simulated again.
+   */
   settled(): Watch {
     this.blocks.drop();
     for (let r = this.from; this.block && r < this.done; r++) this.watch.replicate(r);

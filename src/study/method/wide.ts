@@ -1,22 +1,26 @@
 import { isClusterModel } from "../../cluster/model.js";
 import type { Model } from "../../kernel/model.js";
 
-/** Cells of a world from which on all its clocks, or all its states, are work to go through: thousands of nodes. */
+/** The world size in cells (thousands of nodes) from which iterating over all clocks or states is expensive. */
 const WIDE = 10_000;
 const HANDFUL = 4;
 
+/** Checks whether a model has so many nodes that iterating over its clocks or states is expensive. */
 export const isWide = ({ layout }: Model): boolean => layout.size > WIDE;
 
-/** Up to how many states a chain is worth a try, where a narrow world may have `most`. */
+/**
+ * Returns the state limit for an attempt to generate a model's chain: `max`, or a token few if the model is clearly too
+ * large.
+ */
 export const worthTrying = (model: Model, most: number): number =>
   isWide(model) || fewestStates(model) > most ? HANDFUL : most;
 
-/** No cluster has fewer states: with hundreds of nodes it need not be tried. */
+/** No cluster's chain has fewer states, so with hundreds of nodes it need not be tried. */
 const FEWEST_STATES = 8;
 
 /**
- * Its chain has so many states at least. Where every node may fail at any time, any number of the n in a class may be down in each of
- * m ways, noticed or not yet: n + m over m.
+ * Returns a lower bound on the states of a model's chain. If every node can fail at any time, any number of the n in a
+ * class can be down in each of m ways (detected or not), giving C(n + m, m).
  */
 export function fewestStates(model: Model): number {
   if (!isClusterModel(model)) return FEWEST_STATES;

@@ -2,52 +2,52 @@ import { LANE } from "../../cluster/faultInjection/lanes.js";
 import { sumBy } from "../../kernel/collections.js";
 import type { Trajectory } from "../../solvers/simulation/drill/drill.js";
 
-/** What a lane finds for a while: from the levels of a drill. */
+/** The capacity that a request lane has for a while, read from the reward variables of a drill. */
 export interface Lane {
-  /** Share of requests that meet a node which serves. */
+  /** The share of requests that reach a serving node. */
   readonly reached: number;
-  /** Nodes that serve, and their power on average, a whole node being 1. */
+  /** The number of serving nodes. `speed` is their mean capacity, where a healthy node is 1. */
   readonly servers: number;
   readonly speed: number;
-  /** Seconds on the way. */
+  /** The network delay in seconds. */
   readonly delay: number;
 }
 
-/** What is asked of a lane, and what a node can do. */
+/** The load offered to a lane, and the capacity of a node. */
 export interface Requests {
-  /** Requests a second. */
+  /** Requests per second. */
   readonly rate: number;
-  /** Requests a second that one node answers. */
+  /** The requests per second that one node can answer. */
   readonly perNode: number;
-  /** Requests that one node works on at a time. */
+  /** The requests that one node handles at a time. */
   readonly concurrency: number;
-  /** Seconds after which a waiting request gives up; +Infinity: never. */
+  /** The seconds after which a waiting request times out; +Infinity if never. */
   readonly patience: number;
 }
 
-/** A stretch of time in which the rates of one lane are constant and the backlog changes evenly. */
+/** A period in which one lane's rates are constant and its backlog changes linearly. */
 export interface Stretch {
   readonly from: number;
   readonly to: number;
-  /** A second: asked, answered sooner or later, failed. */
+  /** Rates per second of requests offered, eventually served, and failed. */
   readonly offered: number;
   readonly served: number;
   readonly failed: number;
-  /** Requests that overload has left waiting, at its beginning and end. */
+  /** The requests queued by overload, at the start and the end of the segment. */
   readonly backlog: readonly [number, number];
   readonly lane: Lane;
 }
 
 interface Pieces {
   readonly stretches: Stretch[];
-  /** Waiting requests that gave up at once at the beginning, because nobody serves them any more. */
+  /** The queued requests that fail immediately at the start, because their servers are gone. */
   readonly lost: number;
 }
 
 /**
- * The flow of a lane's requests over a stretch in which it finds the same nodes. Overload is a fluid: the backlog grows by
- * what is asked beyond the capacity, and is worked off by what capacity is left over; who would wait longer than `patience`
- * fails, and where nobody serves, all fail.
+ * Computes a lane's request flow over a period of constant capacity, with a fluid model of overload. The backlog grows
+ * by the load above capacity and drains by the spare capacity. Requests that would wait longer than `patience` fail,
+ * and all fail if no node serves.
  */
 export function flow(requests: Requests, lane: Lane, from: number, to: number, waiting: number): Pieces {
   const { rate, patience } = requests;
@@ -76,24 +76,24 @@ export function flow(requests: Requests, lane: Lane, from: number, to: number, w
   return { lost, stretches: [stretch(from, turn, 0, [begin, limit]), stretch(turn, to, refused, [limit, limit])] };
 }
 
-/** Requests a second that a lane's nodes answer together. */
+/** Returns the requests per second that a lane's nodes can answer together. */
 export const capacityOf = ({ perNode }: Requests, { servers, speed }: Lane): number => servers * speed * perNode;
 
-/** All requests of a playing. */
+/** All requests of one trial. */
 export interface Served {
   readonly stretches: readonly Stretch[];
-  /** Requests, all in all. */
+  /** The total number of requests offered; `failed` is the total that failed. */
   readonly offered: number;
   readonly failed: number;
 }
 
-/** Where the levels of the lanes stand in a row, and how many lanes there are. */
+/** The first column of the lanes' reward variables in a row, and the number of lanes. */
 export interface LanePlace {
   readonly first: number;
   readonly count: number;
 }
 
-/** Follows every lane through a playing. */
+/** Computes the request flow of every lane over a trial. */
 export function servedIn(trajectory: Trajectory, lanes: LanePlace, requests: Requests): Served {
   const stretches: Stretch[] = [];
   let lost = 0;
@@ -102,7 +102,7 @@ export function servedIn(trajectory: Trajectory, lanes: LanePlace, requests: Req
   return { stretches, offered: countRequests(stretches, "offered"), failed: lost + countRequests(stretches, "failed") };
 }
 
-/** The stretches of one lane; gives how many waiting requests lost their servers. */
+/** Appends one lane's segments to `into`, and returns how many queued requests lost their servers. */
 function follow({ times, rows, end }: Trajectory, at: number, requests: Requests, into: Stretch[]): number {
   let lost = 0;
   let waiting = 0;

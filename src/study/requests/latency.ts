@@ -4,10 +4,13 @@ import { type Sojourn, sojourn } from "../../kernel/math/queue.js";
 import type { Phase } from "../../results/drill.js";
 import { capacityOf, type Requests, type Stretch } from "./flow.js";
 
-/** Mean and quantiles of what requests take, in seconds. */
+/** The mean and quantiles of request latency, in seconds. */
 export type Latency = NonNullable<Phase["latency"]>;
 
-/** Requests that were answered alike: so many, each after an even wait of `wait` seconds and then a sojourn. */
+/**
+ * `weight` requests with the same latency distribution: a wait that is uniform over `wait` seconds, then a sojourn
+ * time.
+ */
 interface Batch {
   readonly weight: number;
   readonly wait: readonly [number, number];
@@ -15,9 +18,9 @@ interface Batch {
 }
 
 /**
- * Latency of the requests answered in some stretches. Each stretch is taken as a steady M/M/c queue of the servers it has
- * (Erlang C), behind the backlog that overload has left; while overload goes on there is no steady queue, and only the
- * backlog counts. Null when none was answered.
+ * Computes the latency of the requests answered in some segments. Each segment is a steady-state M/M/c queue (Erlang C)
+ * behind the backlog left by overload; during overload only the backlog counts. Returns null if no request was
+ * answered.
  */
 export function latencyOf(stretches: readonly Stretch[], requests: Requests): Latency | null {
   const batches = stretches.flatMap((stretch) => batchOf(stretch, requests));
@@ -37,12 +40,12 @@ function batchOf(stretch: Stretch, requests: Requests): Batch[] {
   const servers = lane.servers * requests.concurrency;
   const service = capacity / servers;
   const wait = (queue: number) => queue / capacity + lane.delay;
-  // In overload nobody finds an idle server; what has to be waited for is the backlog.
+  // In overload no request finds an idle server; the wait is the backlog.
   const own = served < capacity ? sojourn(servers, service, served) : aloneOf(service);
   return [{ weight, wait: [wait(backlog[0]), wait(backlog[1])], sojourn: own }];
 }
 
-/** A request that is served at once. */
+/** Returns the sojourn time of a request that is served without queuing. */
 function aloneOf(service: number): Sojourn {
   const tail = (t: number) => (t <= 0 ? 1 : exp(-service * t));
   return { mean: 1 / service, tail, beyond: (t) => exp(-service * t) / service };
@@ -50,19 +53,19 @@ function aloneOf(service: number): Sojourn {
 
 const meanOf = ({ wait, sojourn }: Batch): number => (wait[0] + wait[1]) / 2 + sojourn.mean;
 
-/** P(longer than t) of a wait that is anything between two values alike, and a sojourn after it. */
+/** Returns P(latency > t) for a uniformly distributed wait followed by a sojourn time. */
 function tailOf({ wait, sojourn }: Batch, t: number): number {
   const low = Math.min(...wait);
   const high = Math.max(...wait);
   if (high - low <= 1e-9 * high) return sojourn.tail(t - high);
-  // The average of the tail over t − high … t − low, where it is 1 up to 0.
+  // Average the tail over [t − high, t − low]; the tail is 1 up to 0.
   const below = (x: number) => (x <= 0 ? x : sojourn.mean - sojourn.beyond(x));
   return (below(t - low) - below(t - high)) / (high - low);
 }
 
 const STEPS = 60;
 
-/** The t at which a falling tail comes down to 1 − q, by halving. */
+/** Finds by bisection the t at which a decreasing tail function reaches 1 − q. */
 function quantile(tail: (t: number) => number, q: number, scale: number): number {
   let high = scale;
   while (tail(high) > 1 - q) high *= 2;

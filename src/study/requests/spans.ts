@@ -3,7 +3,7 @@ import type { RequestsSpan } from "../../results/drill.js";
 import type { Requests, Stretch } from "./flow.js";
 import { type Latency, latencyOf } from "./latency.js";
 
-/** The requests of all lanes over time, from one change of any lane to the next. */
+/** Merges the requests of all lanes into one timeline, with a span from each change in any lane to the next. */
 export function requestsOver(stretches: readonly Stretch[], requests: Requests): RequestsSpan[] {
   const times = [...new Set(stretches.flatMap(cuts))].sort((a, b) => a - b);
   return times.slice(1).flatMap((to, i): RequestsSpan[] => {
@@ -26,19 +26,19 @@ export function requestsOver(stretches: readonly Stretch[], requests: Requests):
 
 const PIECES = 12;
 
-/** Where a stretch is cut: at its ends, and in between while a backlog grows or shrinks, so that it can be followed. */
+/** Lists a segment's ends, plus intermediate times while its backlog changes so that the change is visible. */
 function cuts({ from, to, backlog }: Stretch): number[] {
   if (backlog[0] === backlog[1]) return [from, to];
   return [...Array.from({ length: PIECES }, (_, i) => from + ((to - from) * i) / PIECES), to];
 }
 
-/** Without a stated capacity requests take no time that could be told. */
+/** Checks whether node capacity is specified. Without it, latency cannot be computed. */
 const hasCapacity = ({ perNode }: Requests): boolean => perNode < UNLIMITED;
 
-/** Requests a second of a node whose capacity nobody states. */
+/** The requests per second of a node whose capacity is not specified. */
 export const UNLIMITED = 1e300;
 
-/** The part of a stretch that lies in a span. */
+/** Returns the part of a segment that lies between two times. */
 function clipped(stretch: Stretch, from: number, to: number): Stretch {
   const { backlog } = stretch;
   const begin = Math.max(from, stretch.from);

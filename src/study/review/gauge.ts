@@ -13,22 +13,28 @@ import { answer, designOf } from "../answer.js";
 import { playDrill } from "../drill/drill.js";
 import { type Ask, DEFAULT_ASK } from "../method/ask.js";
 
-/** A finding wants two digits, and there may be dozens. */
+/** Rough run options: a finding needs only two digits, and there may be dozens of findings. */
 const BRIEFLY: Ask = { ...DEFAULT_ASK, precision: 0.1, maxEvents: 250_000, mttfEvents: 1 };
 
-/** Where each takeover waits for a person. */
+/** The failover time if every failover waits for an operator. */
 const NEVER = quantiles(Float64Array.of(Number.POSITIVE_INFINITY), DEFAULT_ASK.level);
 
-/** Figures of services by themselves; undefined where one cannot be so. Those that are alike are looked at once. */
+/**
+ * Evaluates services in isolation, caching identical ones. Each method returns undefined if the service cannot be
+ * evaluated.
+ */
 export interface Gauge {
-  /** Seconds, and times, a year. */
+  /** Returns the downtime in seconds per year. `splitBrains` returns incidents per year. */
   downtime(service: Service): Estimate | undefined;
   splitBrains(service: Service): Estimate | undefined;
-  /** Seconds until the clients are back. */
+  /** Returns the seconds until the clients recover. */
   failover(service: Service, fault?: FaultKind): Quantiles | undefined;
 }
 
-/** More services than this share the work, and are simulated ordinarily: choosing a method would take longer. */
+/**
+ * With more services than this, they share the event budget and use plain Monte Carlo: choosing a method would take
+ * longer.
+ */
 const MANY = 8;
 
 export function gaugeWith(catalogue: Catalogue, services: number): Gauge {
@@ -45,7 +51,8 @@ export function gaugeWith(catalogue: Catalogue, services: number): Gauge {
       const question = designOf({ ...scenario, environment: NO_ENVIRONMENT });
       return "complaints" in question ? undefined : answer(question.scenario, question.design, ask);
     });
-  // Split-brains are counted as they come: what an accelerated run draws more often is what leads to downtime.
+  // Rare-event simulation favors only what leads to downtime, so split-brain incidents are counted at their natural
+  // rate.
   const split = answered({ ...shared, maxEvents: 100_000 });
   const down = answered(services > MANY ? shared : BRIEFLY);
   const drill = once((scenario) => {

@@ -7,7 +7,7 @@ import type { Field } from "../../input/yaml/commentedYaml.js";
 import type { Imported, Read } from "../../results/review.js";
 import type { EnvironmentName } from "../../scenario/environment/environmentSchema.js";
 
-/** What was understood of a system, as plain data. */
+/** Summarizes what was understood of an imported system, as plain data. */
 export const readOf = ({ files, services, leftOut }: System): Read => ({
   files,
   services: services.map((service) => ({
@@ -20,7 +20,7 @@ export const readOf = ({ files, services, leftOut }: System): Read => ({
   leftOut: leftOut.map(({ at, text }) => ({ ...at, text })),
 });
 
-/** The same with its scenario. */
+/** Summarizes an imported system and generates its scenario. */
 export function importedOf(system: System, topFields: readonly Field[] = []): Imported {
   const { files, services, leftOut } = system;
   const heading = said(
@@ -33,7 +33,10 @@ export function importedOf(system: System, topFields: readonly Field[] = []): Im
   return { ...readOf(system), scenario: scenarioOf(services, title, heading, topFields) };
 }
 
-/** The environment that `import` writes, and why: the one given, else cloud where the files show one, else datacenter. */
+/**
+ * Chooses the environment that `import` writes, with the reason: the one given, else cloud if the files show one, else
+ * datacenter.
+ */
 export function chooseEnvironment(
   { cloudEvidence }: System,
   given?: EnvironmentName,
@@ -43,7 +46,7 @@ export function chooseEnvironment(
   return { name: "datacenter", why: "assumed: the files show no cloud" };
 }
 
-/** The result of `import`: a system's scenario in its environment. */
+/** Builds the result of `import`: a system's scenario in its environment. */
 export function importSystem(system: System, environment?: EnvironmentName): Imported {
   const { name, why } = chooseEnvironment(system, environment);
   const effect = name === "none" ? "only the cluster fails" : "adds site, network and release outages";

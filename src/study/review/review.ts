@@ -11,7 +11,10 @@ import { ROUND_TIMES } from "../shorterTimeout.js";
 import { type Gauge, gaugeWith } from "./gauge.js";
 import { readOf } from "./imported.js";
 
-/** The findings of a system, each with its effect, and the figures of each service. @param rto in seconds, where one is asked. */
+/**
+ * Reviews an imported system: its findings, each with its effect, and the metrics of each service.
+ * @param rto the recovery time objective in seconds, if there is one.
+ */
 export function review(system: System, catalogue: Catalogue, rto?: number, progress: Progress = () => {}): Review {
   const gauge = gaugeWith(catalogue, system.services.length);
   const all = [...system.services, ...system.aside];
@@ -45,7 +48,7 @@ function effectOn(service: Service, effect: Effect, gauge: Gauge): Reviewed["eff
 const figureOf = (service: Service, { of, fault }: Effect, gauge: Gauge): Estimate | null =>
   (of === "failover" ? gauge.failover(service, fault)?.mean : gauge[of](service)) ?? null;
 
-/** That the failover after a lost host takes longer than the RTO, with the longest round time-out that keeps it. */
+/** Reports if the failover after a lost host exceeds the RTO, and suggests the longest round timeout that meets it. */
 function beyondRto(service: Service, rto: number, gauge: Gauge, catalogue: Catalogue): Finding[] {
   const slowOf = (one: Service): number => gauge.failover(one)?.p95.mean ?? Number.POSITIVE_INFINITY;
   if (gauge.failover(service) === undefined || slowOf(service) <= rto) return [];

@@ -17,7 +17,7 @@ import { observationOf as observeStack } from "../stack/whole.js";
 import { computeErrorBudget, estimateSlo, type KnownDowntime } from "./estimateSlo.js";
 import type { Subject } from "./simulateWindows.js";
 
-/** Adds the figures of the scenario's SLO, if it has one, to the result of a cluster. */
+/** Adds the metrics of the scenario's SLO, if it has one, to the result of a cluster. */
 export function addSlo(result: Result, question: Question, ask: Ask): Result {
   const { scenario } = question;
   if (!scenario.slo) return result;
@@ -36,7 +36,7 @@ export function addSlo(result: Result, question: Question, ask: Ask): Result {
   return { ...result, slo };
 }
 
-/** Adds the figures of the scenario's SLO, if it has one, to the result of a stack. */
+/** Adds the metrics of the scenario's SLO, if it has one, to the result of a stack. */
 export function addStackSlo(result: StackResult, question: StackQuestion, ask: Ask): StackResult {
   const { scenario } = question;
   if (!scenario.slo) return result;
@@ -74,11 +74,11 @@ function assess({ environment }: Scenario, slo: Slo, ask: Ask, modeled: Case, in
   };
 }
 
-/** The unavailability of one service in the production forecast. */
+/** Returns the unavailability of one service in the production forecast. */
 const computeForecastShare = ({ forecast }: Pick<Result, "forecast">): number | undefined =>
   forecast && forecast.perService.downtimePerYear.mean / YEAR;
 
-/** The same cluster with its typical environment in the model. */
+/** Returns the cluster with its typical environment added to the model. */
 function placeInProduction(scenario: Scenario): Question {
   const { otherSpec, modeledOutages, otherOutages } = scenario.environment;
   const addOutages = (spec: ClusterSpec, outages: readonly DisruptionSpec[]): ClusterSpec => ({
@@ -91,7 +91,7 @@ function placeInProduction(scenario: Scenario): Question {
   return { scenario: placed, design: designNamed(placed.architecture, placed.spec) };
 }
 
-/** The same stack with its typical environment in the model. */
+/** Returns the stack with its typical environment added to the model. */
 function placeStackInProduction({ scenario, clusters }: StackQuestion): StackQuestion {
   const { modeledOutages, otherOutages } = scenario.environment;
   const environment = {

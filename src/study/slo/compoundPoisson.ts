@@ -1,27 +1,34 @@
 import { expm1 } from "../../kernel/math/maths.js";
 import type { OutageRate } from "../../solvers/markov/transient/outageRates.js";
 
-/** Grid points in the error budget. Most small numbers divide it, so that a fixed outage of a third of the budget lies on the grid. */
+/**
+ * The number of grid points in the error budget. Most small numbers divide it, so that a fixed outage of a third of the
+ * budget lies on the grid.
+ */
 const GRID = 840;
-/** Multiplications for one pass over the budget, at most. */
+/** The maximum number of multiplications for one pass over the budget. */
 const MAX_WORK = 3e6;
 const MAX_REFINEMENT = 64;
-/** The recursion stops at this multiple of the budget, or where what is left is negligible. */
+/** The recursion stops at this multiple of the budget, or once the remainder is negligible. */
 const REACH = 8;
 const NEGLIGIBLE = 1e-9;
 const RESCALE = 1e150;
-/** An outage of exactly a given length does not exceed it by rounding. */
+/** A tolerance, so that an outage of exactly a given length does not exceed it through rounding. */
 const SLACK = 1 + 1e-6;
 
-/** The probability that an outage longer than `limit` seconds begins in a window, if outages are a Poisson process. */
+/**
+ * Returns the probability that an outage longer than `limit` seconds begins in a window, if outages are a Poisson
+ * process.
+ */
 export function computeLongOutageProbability(outages: readonly OutageRate[], window: number, limit: number): number {
   const rate = outages.reduce((sum, { seconds, rate }) => (seconds > limit * SLACK ? sum + rate : sum), 0);
   return -expm1(-rate * window);
 }
 
 /**
- * The probability that the downtime in a window exceeds the budget, if outages are a Poisson process: the tail of a compound Poisson
- * distribution, by Panjer's recursion. Only positive numbers are added, so a tiny probability keeps its digits.
+ * Returns the probability that the downtime in a window exceeds the budget, if outages are a Poisson process: the tail
+ * of a compound Poisson distribution, by Panjer's recursion (1981). Only positive numbers are added, so a tiny
+ * probability keeps its digits.
  */
 export function computeMissProbability(outages: readonly OutageRate[], window: number, budget: number): number {
   const grid = chooseGrid(outages, budget);
@@ -51,7 +58,10 @@ export function computeMissProbability(outages: readonly OutageRate[], window: n
   return byOne + ((1 - byOne) * over) / (within + over);
 }
 
-/** Rounding to the grid adds variance. That matters where outages are short, so the grid is then refined as far as the work allows. */
+/**
+ * Chooses the grid size. Rounding to the grid adds variance, which matters for short outages, so the grid is then
+ * refined as far as the work limit allows.
+ */
 function chooseGrid(outages: readonly OutageRate[], budget: number): number {
   let [count, squares, longest] = [0, 0, 0];
   for (const { seconds, rate } of outages) {
@@ -77,7 +87,7 @@ function countOverlaps(
 ): { counts: Float64Array; beyond: number } {
   const step = budget / grid;
   const counts = new Float64Array(grid + 1);
-  /** The density of partial overlaps that reach to just this grid point. */
+  /** The density of partial overlaps that end exactly at each grid point. */
   const partial = new Float64Array(grid + 1);
   const spread = (into: Float64Array, seconds: number, amount: number): void => {
     const position = Math.min(grid, seconds / step);

@@ -18,22 +18,22 @@ import {
 /** What the main result already knows about the downtime of one service. It takes precedence over the windows' own estimate. */
 export interface KnownDowntime {
   readonly unavailability?: number | null | undefined;
-  /** Downtime by cause, in proportion. */
+  /** The relative downtime by cause. */
   readonly causes?: ReadonlyMap<string, number> | undefined;
-  /** True if the windows' own causes are better, provided that they had enough outages. */
+  /** True if the windows' own causes are preferable, provided that they had enough outages. */
   readonly areCausesApproximate?: boolean;
 }
 
-/** The share of windows in which a promisable target may be missed. */
+/** The share of windows in which a target may be missed and still be promised. */
 export const ALLOWED_MISSES = 0.05;
 /** With fewer occurrences than this, a count of windows is too rough. */
 const FEW = 200;
 /** Above this share of windows, the Poisson approximation is not used. */
 const RARE = 0.02;
-/** Below this the exact inversion has fewer than three digits. */
+/** Below this probability the exact Laplace inversion has fewer than three digits. */
 const SMALLEST_EXACT = 1e-4;
 
-/** The downtime that a target allows in a window, in seconds, without the rounding error of 1 − target. */
+/** Returns the downtime that a target allows in a window, in seconds, without the rounding error of 1 − target. */
 export const computeErrorBudget = (target: number, window: number): number =>
   Number((Number((1 - target).toFixed(15)) * window).toPrecision(12));
 

@@ -11,10 +11,10 @@ import { type SolvedChain, solveSmallChain } from "./solveWindows.js";
 /** Computes a probability per window from the rates of outages by length. */
 type Probability = (outages: readonly OutageRate[]) => number;
 
-/** Sampled outages, and the service-seconds in which they were seen. */
+/** Sampled outages, and the service-seconds in which they were observed. */
 type OutageSample = Pick<WindowSample, "outages" | "replications" | "exposure">;
 
-/** The interval comes from the spread between this many batches of replications. */
+/** The confidence interval uses batch means over this many batches of replications. */
 const BATCHES = 8;
 /** An estimate that lies outside the direct count's interval at this level is discarded. */
 const CONSISTENT = 0.999;
@@ -25,14 +25,18 @@ const CONSISTENT = 0.999;
 const UNSEEN_PATHS = 0.4;
 const UNBOUNDED: readonly string[] = ["lognormal", "weibull", "gamma", "hyperexponential"];
 const MAX_STATES = 2000;
-/** Long outages may be a small part of the downtime, so importance sampling goes on beyond the precision requested of that. */
+/**
+ * Long outages may be a small part of the downtime, so importance sampling aims at this fraction of the requested
+ * precision.
+ */
 const PRECISION_FACTOR = 0.2;
-/** The share of `--max-events` that it may spend. Each of its events costs several ordinary ones. */
+/** The share of `--max-events` that importance sampling may spend. Each of its events costs several plain ones. */
 const EVENTS_FACTOR = 0.08;
 
 /**
- * Estimates probabilities that are too small to count in simulated windows. Outages are taken to be a Poisson process. Their rates by
- * length come from the Markov chain where that is exact, and otherwise from importance sampling or from the windows' own outages.
+ * Estimates probabilities that are too small to count in simulated windows, assuming that outages are a Poisson
+ * process. Their rates by length come from the Markov chain if that is exact, otherwise from importance sampling or the
+ * windows' own outages.
  */
 export class RareOutages {
   private chain: SolvedChain | null | undefined;
@@ -45,9 +49,9 @@ export class RareOutages {
   ) {}
 
   /**
-   * Returns null if nothing improves on the direct count. That includes outages on a schedule, which are no Poisson process: their
-   * estimate contradicts the count.
-   * @param limit the length in seconds above which one outage decides the matter.
+   * Estimates a probability per window; null if nothing improves on the direct count. That includes scheduled outages,
+   * which are not a Poisson process, so their estimate contradicts the count.
+   * @param limit the length in seconds above which a single outage decides the outcome.
    */
   estimate(probability: Probability, limit: number, counted: WindowCount): Estimate | null {
     const { subject, ask } = this;
@@ -68,11 +72,14 @@ export class RareOutages {
     if (direct.mean! > 0) return best && width(best) < width(direct) ? best : null;
     const longest = Math.max(...samples.map((sample) => sample?.outages.max ?? 0));
     const guess = longest <= limit && this.mayExceed(longest) ? this.solve(probability, limit) : null;
-    // The chain has exponential distributions in place of others, so the interval of the count stays.
+    // The chain approximates some distributions as exponential, so keep the interval of the direct count.
     return isUsable(guess) && guess.mean! > (best?.mean ?? 0) ? { ...direct, mean: guess.mean } : (best ?? null);
   }
 
-  /** Whether the chain can speak for outages longer than the longest sampled. It cannot if it makes bounded durations unbounded. */
+  /**
+   * Checks whether the chain is valid for outages longer than the longest sampled. It is not if it makes bounded
+   * durations unbounded.
+   */
   private mayExceed(longest: number): boolean {
     const replaced = this.findChain()?.chain.approximated ?? [];
     return longest === 0 || replaced.every(({ kind }) => UNBOUNDED.includes(kind));
@@ -85,7 +92,7 @@ export class RareOutages {
 
   private solve(probability: Probability, limit: number): Estimate | null {
     const solved = this.findChain();
-    // Any span will do to count the outages that are longer than nothing.
+    // With a limit of zero, any span will do to count all outages.
     const outages = solved && computeOutageRates(solved.chain, solved.pi, limit || 1);
     return outages && exactly(probability(outages));
   }
@@ -108,7 +115,10 @@ export class RareOutages {
   }
 }
 
-/** If no sampled outage exceeds the limit, the sample says nothing about such outages, and the upper bound is that of the direct count. */
+/**
+ * Estimates a probability from sampled outages. If none exceeds the limit, the sample says nothing about such outages,
+ * and the upper bound is that of the direct count.
+ */
 function estimateFromSample(
   { outages, replications, exposure }: OutageSample,
   probability: Probability,

@@ -16,12 +16,12 @@ import type { Seen } from "../method/watched.js";
 /** A model with what is needed to simulate its steady state. */
 export type Subject = Pick<Seen, "model" | "observation" | "seed">;
 
-/** How often something happened in the simulated windows. */
+/** How often an event occurred in the simulated windows. */
 export interface WindowCount {
-  /** The number of independent occurrences that the count is worth. */
+  /** The effective number of independent occurrences. */
   readonly effective: number;
   readonly share: number;
-  /** The share of windows with its confidence interval; the mean is never null. */
+  /** Returns the share of windows with its confidence interval; the mean is never null. */
   estimate(level: number): Estimate;
 }
 
@@ -32,34 +32,37 @@ export interface WindowSample {
   readonly withLongOutage: WindowCount;
   /** Downtime per window. */
   readonly downtimes: WeightedDurations;
-  /** Lengths of single outages, with the replications and the service-seconds in which they were seen. */
+  /**
+   * The lengths of individual outages; `replications` and `exposure` give the replications and service-seconds
+   * observed.
+   */
   readonly outages: WeightedDurations;
   readonly replications: number;
   readonly exposure: number;
   readonly unavailability: number;
-  /** Downtime by the fault that began it, in proportion. */
+  /** The relative downtime by the fault that started it. */
   readonly causes: ReadonlyMap<string, number>;
 }
 
 /** The probabilities are estimated to this share of `--precision`: 2% by default. */
 const PRECISION_FACTOR = 0.4;
-/** The share of `--max-events` to spend, and the multiple of that which may be spent to reach `FEWEST_WINDOWS`. */
+/** The share of `--max-events` to spend. Up to `OVERRUN` times that may be spent to reach `MIN_WINDOWS`. */
 const EVENTS_FACTOR = 0.5;
 const OVERRUN = 4;
 const FEWEST_WINDOWS = 10_000;
-/** Windows needed for the 95% quantile of the downtime, times the square of `--precision`. */
+/** The windows needed for the 95% quantile of the downtime, times the square of `--precision`. */
 const QUANTILE_WINDOWS = 125;
 /** Starting and reading a replication costs about as much as this many events. */
 const START_EVENTS = 40;
-/** This much is simulated even if the main result has used up the time limit. It takes some milliseconds. */
+/** This many events are simulated even if the main result has used up the time limit. They take a few milliseconds. */
 const MIN_EVENTS = 30_000;
 const FIRST_CHECK = 32;
-/** A replication keeps figures for each year of each service. */
+/** Limits memory, since a replication keeps metrics for each year of each service. */
 const MAX_SERVICE_YEARS = 100_000;
 
 /**
- * Simulates windows in the steady state until the counts are precise or the events allowed are used up. These replications are separate
- * from those of the main result, so asking about an SLO changes none of its numbers.
+ * Simulates SLO windows in the steady state until the counts are precise or the event budget is spent. These
+ * replications are separate from those of the main result, so adding an SLO changes none of its numbers.
  */
 export function simulateWindows(subject: Subject, limits: WindowLimits, ask: Ask): WindowSample {
   const { model } = subject;
@@ -104,7 +107,10 @@ export function simulateWindows(subject: Subject, limits: WindowLimits, ask: Ask
   };
 }
 
-/** Runs replication 0 over a whole number of windows, shortened if few replications of the scenario's length would fit. */
+/**
+ * Runs replication 0 over a whole number of windows, shortened if only a few replications of the scenario's length
+ * would fit.
+ */
 function runFirstReplication({ model, observation, seed }: Subject, limits: WindowLimits, ask: Ask): WindowWatch {
   const inWindows = (given: Observation): Observation => ({
     ...given,
@@ -128,7 +134,7 @@ function runFirstReplication({ model, observation, seed }: Subject, limits: Wind
   }
 }
 
-/** The same model, in which a cause is charged only for the share of the services that are down. */
+/** Wraps a model so that a cause is charged only for the share of the services that are down. */
 function attributePerService(model: Model): Model {
   if (model.services.count === 1) return model;
   const levels = new Float64Array(model.levels.length);

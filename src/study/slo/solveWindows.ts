@@ -11,7 +11,10 @@ export interface SolvedChain {
   readonly pi: Float64Array;
 }
 
-/** Solves a model of one service. Returns null for a larger chain, and for several services, which a chain does not tell apart. */
+/**
+ * Solves the chain of a single-service model. Returns null if it exceeds `maxStates`, or for several services, which a
+ * chain does not tell apart.
+ */
 export function solveSmallChain(model: Model, maxStates: number): SolvedChain | null {
   if (model.services.count > 1) return null;
   return orTooLarge(() => {
@@ -20,20 +23,29 @@ export function solveSmallChain(model: Model, maxStates: number): SolvedChain | 
   });
 }
 
-/** The work grows with the cube of the states. */
+/** The largest chain for an exact SLO solution. The work grows with the cube of the states. */
 export const MAX_EXACT_STATES = 24;
-/** The Laplace inversion needs a smooth distribution: not the narrow one of many outages, nor its jump at a whole window. */
+/**
+ * The most outages per window for an exact SLO solution. The Laplace inversion needs a smooth distribution: not the
+ * narrow one of many outages, nor its jump at a whole window.
+ */
 export const MAX_EXACT_OUTAGES = 30;
 const MAX_SHARE_OF_WINDOW = 0.1;
 
-/** The probability of more than `seconds` of downtime in a window, to about 1e-7; null where the inversion is not reliable. */
+/**
+ * Returns the probability of more than `seconds` of downtime in a window, to about 1e-7; null if the inversion is not
+ * reliable.
+ */
 export function solveExceedance({ chain, pi }: SolvedChain, window: number, seconds: number): number | null {
   if (!(seconds > 0 && seconds <= MAX_SHARE_OF_WINDOW * window)) return null;
   const found = occupation(chain, pi, levelVector(chain, SERVICE_DOWN), window, [seconds]);
   return found && Number((1 - found.within[0]!.mean).toFixed(7));
 }
 
-/** The downtime that a window exceeds with probability `tail`, by the secant method from an estimate of it; null if that fails. */
+/**
+ * Finds the downtime that a window exceeds with probability `tail`, by the secant method from an initial estimate; null
+ * if that fails.
+ */
 export function solveQuantile(solved: SolvedChain, window: number, tail: number, estimate: number): number | null {
   let [before, seconds] = [1.01 * estimate, estimate];
   let atBefore = solveExceedance(solved, window, before);

@@ -7,29 +7,31 @@ import type { Estimate } from "../../results/result.js";
 import type { StackSpec } from "../../scenario/scenario.js";
 import { type Cause, structureOf } from "./structure.js";
 
-/** What is known of a service by itself, whatever it depends on. */
+/** The metrics of a service in isolation, ignoring its dependencies. */
 export type OwnFigures = Pick<Figures, "unavailability" | "outagesPerYear" | "degraded">;
 
-/** Something that is so or not at a moment: how probable, and how often a year it begins. */
+/** A basic event of the diagram: its probability at a random moment, and how often it begins per year. */
 interface Event {
   readonly chance: Estimate;
   readonly perYear: Estimate;
-  /** The service that fails by itself; −1 = it is no failure of one. */
+  /** The service whose own failure this is; −1 if it is not a failure. */
   readonly of: number;
 }
 
 const NEVER = exactly(0);
 
-/** Up to so many events a derivative is found for each by itself; for more, for all at once by a step of this relative length. */
+/**
+ * Up to this many events, each derivative is computed separately. For more, all come from one finite difference of
+ * `RELATIVE_STEP`.
+ */
 const FEW = 100;
 const STEP = 1e-6;
 
 /**
- * Services that share nothing, put together: as each is independent of the others, the probability of every way they stand is a
- * product, and a diagram adds up those in which a service is down. What several depend on is one event, so it is not counted twice.
- *
- * An outage begins when something fails that makes the difference at that moment. Its outages f, times the probability that it does, summed
- * over all that may fail, are the outages of the whole: f = Σ fᵢ ∂U/∂uᵢ.
+ * Combines independent services with a binary decision diagram, which sums the probabilities of the states in which a
+ * service is down. A shared dependency is one event, so it is not counted twice.
+ * The outage frequency is the sum of each event's frequency times its Birnbaum importance, the probability that it is
+ * critical: f = Σ fᵢ ∂U/∂uᵢ.
  */
 export class Combination {
   readonly services: readonly Standing<Statement>[];
@@ -37,13 +39,16 @@ export class Combination {
   private readonly diagram: Diagram;
   private readonly events: readonly Event[];
   private readonly chances: Float64Array;
-  /** Of each service that fails by itself the event that it is down. */
+  /** Maps each service that can fail by itself to the event that it is down. */
   private readonly failures: ReadonlyMap<number, number>;
-  /** Of what users see, which is asked once for each service. */
+  /** The Birnbaum importances for the user-facing services, cached because they are needed once per service. */
   private readonly slopes: Float64Array;
   private readonly level: number;
 
-  /** @param own of each service; null: nothing fails of the service itself. */
+  /**
+   * Builds the diagram of a stack.
+   * @param own each service's own metrics; null if the service cannot fail by itself.
+   */
   constructor(stack: StackSpec, own: readonly (OwnFigures | null)[]) {
     const { diagram, causes, services, whole } = structureOf(stack, (service) => waysOf(own[service]));
     this.diagram = diagram;
@@ -56,14 +61,14 @@ export class Combination {
     this.level = Math.min(...this.events.map(({ chance }) => chance.level));
   }
 
-  /** Share of time in which a statement holds. */
+  /** Returns the share of time in which a condition holds. */
   share(of: Statement): Estimate {
     const slopes = this.slopesOf(of);
     const mean = this.diagram.probability(of, this.chances);
     return atMostAll(this.estimate(mean, (event, side) => slopes[event]! * this.spread(event, side)));
   }
 
-  /** How often a year it comes to hold. */
+  /** Returns how often per year a condition becomes true. */
   perYear(of: Statement): Estimate {
     const slopes = this.slopesOf(of);
     if (this.level === 1) return exactly(this.rate(slopes));
@@ -76,7 +81,7 @@ export class Combination {
     );
   }
 
-  /** Share of time in which a statement would hold if some services never failed by themselves. */
+  /** Returns the share of time in which a condition would hold if some services never failed by themselves. */
   shareWithout(of: Statement, perfect: (service: number) => boolean): number {
     return this.diagram.probability(
       of,
@@ -84,18 +89,18 @@ export class Combination {
     );
   }
 
-  /** By how much a statement holds less if a service never failed by itself. */
+  /** Returns by how much a condition's probability would fall if a service never failed by itself. */
   gain(of: Statement, service: number): number {
     const failure = this.failures.get(service);
     return failure === undefined ? 0 : this.chances[failure]! * this.slopesOf(of)[failure]!;
   }
 
-  /** Up, but with less than there should be. */
+  /** Returns the share of time in which a service is up but below full capacity. */
   degraded({ down, short }: Standing<Statement>): Estimate {
     return this.share(this.diagram.without(short, down));
   }
 
-  /** Does a statement hold when some services fail and everything else is well? */
+  /** Checks whether a condition holds when these services are down and everything else is healthy. */
   followsFrom(of: Statement, services: readonly number[]): boolean {
     return this.diagram.holds(of, new Set(services.flatMap((service) => this.failures.get(service) ?? [])));
   }
@@ -108,15 +113,15 @@ export class Combination {
     return sumBy(this.events, ({ perYear }, e) => slopes[e]! * middle(perYear));
   }
 
-  /** The derivative of how often a statement comes to hold, by the chance of an event. */
+  /** Returns the derivative of a condition's frequency with respect to each event's probability. */
   private rateByChance(of: Statement, slopes: Float64Array): (event: number) => number {
     const { diagram, chances, events } = this;
     if (events.length <= FEW) {
-      // Linear in each chance, so the difference between its ends is the derivative.
+      // The frequency is linear in each probability, so the difference between its values at 0 and 1 is the derivative.
       const at = (event: number, end: number) => this.rate(diagram.importance(of, chances.with(event, end)));
       return (event) => at(event, 1) - at(event, 0);
     }
-    // Σⱼ fⱼ ∂²U/∂uᵢ∂uⱼ is also how the slope of event i changes when all chances move along f.
+    // Σⱼ fⱼ ∂²U/∂uᵢ∂uⱼ is also the change in event i's importance when all probabilities move along f.
     const often = sumBy(events, ({ perYear }) => middle(perYear));
     const step = (STEP * Math.min(1, sum(chances))) / often;
     if (often === 0 || step === 0) return () => 0;
@@ -132,8 +137,8 @@ export class Combination {
   }
 
   /**
-   * The errors of independent figures, each times the derivative by it, add up by Pythagoras, on either side: G. Y. Zou and A. Donner,
-   * Statistics in Medicine 27, 2008.
+   * Builds a confidence interval by adding the independent errors, each times its derivative, in quadrature on either
+   * side (MOVER): G. Y. Zou and A. Donner, Statistics in Medicine 27, 2008.
    */
   private estimate(mean: number, error: (event: number, side: "low" | "high") => number): Estimate {
     const { level } = this;
@@ -156,7 +161,7 @@ function eventOf(stack: StackSpec, own: readonly (OwnFigures | null)[], { servic
   return { chance: times(degraded, 1 / (1 - middle(unavailability))), perYear: NEVER, of: service };
 }
 
-/** What was never seen counts as nothing in a mean, and with its bound in the interval. */
+/** Returns the mean, or zero for something never observed. Its upper bound still enters the interval. */
 const middle = ({ mean }: Estimate): number => mean ?? 0;
 
 const spreadOf = (estimate: Estimate, side: "low" | "high"): number => Math.abs(estimate[side] - middle(estimate));

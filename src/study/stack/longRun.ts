@@ -7,13 +7,16 @@ import { defaultWarmup, goesByAge, longestCycle, longestRepair, MOST } from "../
 import type { Combination } from "./combination.js";
 import type { StackQuestion } from "./stackQuestion.js";
 
-/** What the long run of the whole comes to, and under `figures` that of each service that depends on others, where only the whole tells. */
+/**
+ * The steady-state metrics of a whole stack. `figures` holds those of each dependent service, if only the whole model
+ * can give them.
+ */
 export type LongRun = Pick<
   Figures,
   "unavailability" | "served" | "outagesPerYear" | "degraded" | "perService" | "figures"
 >;
 
-/** To users the whole is one service. */
+/** Creates a stack's steady-state metrics. To users, the whole stack is one service. */
 export function longRun(
   unavailability: Estimate,
   outagesPerYear: Estimate,
@@ -31,7 +34,7 @@ export function longRun(
   };
 }
 
-/** What a figure can ask where nothing but the long run is known. */
+/** Creates a metric reader that knows only the steady state. */
 export function readerOf({ unavailability, degraded, served, outagesPerYear }: LongRun): Reader {
   const shares: Readonly<Record<string, Estimate>> = { down: unavailability, serviceDown: unavailability, degraded };
   const share = (level: string) => shares[level] ?? UNKNOWN;
@@ -45,29 +48,33 @@ export function readerOf({ unavailability, degraded, served, outagesPerYear }: L
   };
 }
 
-/** Of services that share nothing. */
+/** Computes the steady-state metrics of a stack of independent services. */
 export const longRunOf = (together: Combination): LongRun => {
   const { whole } = together;
   return longRun(together.share(whole.down), together.perYear(whole.down), together.degraded(whole));
 };
 
-/** Seconds until it does not matter any more how things stood. */
+/** Returns the seconds after which a stack's initial state no longer matters. */
 export const forgottenAfter = (question: StackQuestion): number =>
   longest(question, defaultWarmup, (outage) => Math.min(MOST, OUTAGES * outage));
 
-/** The longest interval at which something comes regularly. */
+/** Returns the longest interval of anything that recurs regularly in a stack. */
 export const cycleOf = (question: StackQuestion): number => longest(question, longestCycle, () => 0);
 
-/** Are there services in which what was new together stays old together? */
+/** Checks whether any service has components that start new together and age together. */
 export const goByAge = ({ clusters }: StackQuestion): boolean =>
   clusters.some((cluster) => cluster && goesByAge(cluster.scenario.spec));
 
-/** Of a service that others run, the mean outages that must pass until it is forgotten that it was up at first. */
+/** The warm-up of an external service, in mean outage durations. */
 const OUTAGES = 20;
 
+/** Returns the longest mean repair or outage of any service in a stack, in seconds. */
 export const longestOutage = (question: StackQuestion): number => longest(question, longestRepair, (outage) => outage);
 
-/** The most that any service gives: a cluster by its specification, one that others run by its mean outage. */
+/**
+ * Returns the maximum over all services: of a cluster from its specification, of an external service from its mean
+ * outage.
+ */
 function longest(
   { stack, clusters }: StackQuestion,
   ofCluster: (spec: ClusterSpec) => number,

@@ -14,22 +14,23 @@ import { isSolvable } from "../method/signs.js";
 import { Combination, type OwnFigures } from "./combination.js";
 import type { StackQuestion } from "./stackQuestion.js";
 
-/** A service of a stack by itself, as if nothing that it depends on ever failed. */
+/** A service of a stack in isolation, as if its dependencies never failed. */
 export interface Alone {
   readonly figures: OwnFigures;
-  /** Of a cluster the whole answer. */
+  /** The full result, if the service is a cluster. */
   readonly result: Result | null;
 }
 
-/** Each service by itself, null where nothing of it fails, and what they come to together. */
+/** Each service in isolation (null if it cannot fail by itself), and their combination. */
 export interface Members {
   readonly alone: readonly (Alone | null)[];
   readonly together: Combination;
 }
 
 /**
- * Each service by itself, as precisely as what users see is to be known. Each is looked at roughly first; a cluster with the part p in the
- * downtime need then be known to the precision asked over √p, as the errors of all add up by Pythagoras.
+ * Evaluates each service in isolation, precisely enough for the user-facing result. All are evaluated roughly first.
+ * Errors add in quadrature, so a cluster with the share p of the downtime then needs the requested precision divided by
+ * √p.
  */
 export function membersOf(question: StackQuestion, given: Ask): Members {
   const { progress, ...ask } = given;
@@ -66,7 +67,7 @@ export function membersOf(question: StackQuestion, given: Ask): Members {
   return lookAt(close, "services looked at closely", () => unavailability);
 }
 
-/** A service, its part in the downtime as far as that is known, and how precisely it is looked at. */
+/** A service to evaluate, its share of the downtime if known, and the precision to reach. */
 interface Look {
   readonly member: number;
   readonly part: number;
@@ -76,34 +77,40 @@ interface Look {
 interface Service extends Pick<Ask, "precision" | "maxEvents"> {
   readonly name: string;
   readonly cluster: Question;
-  /** Of the whole stack. */
+  /** The run options of the whole stack. */
   readonly ask: Ask;
   readonly isKnown: boolean;
 }
 
-/** Null where it is known roughly and the time is over. */
+/** Evaluates one service. Returns null if it already has a rough result and the time limit is reached. */
 const serviceOf = task("service", ({ name, cluster, ask, isKnown, ...own }: Service): Result | null =>
   isKnown && isOver(ask) ? null : longRunOf(name, cluster, choiceFor(cluster, ask), { ...ask, effort: PUSHED, ...own }),
 );
 
-/** Of the time allowed, what goes into a first look at all of them, and of the rest into a closer one. */
+/** The share of the time limit for the rough pass, and of the remainder for the precise one. */
 const ROUGHLY = 0.5;
-/** More services than this share the work that is allowed, by their parts in the downtime. */
+/** With more services than this, they divide the event budget by their shares of the downtime. */
 const MANY = 10;
-/** How precisely a service is looked at first. */
+/** The relative precision of the first pass. */
 const ROUGH = 0.5;
 
 const errorOf = ({ mean, low, high }: Estimate): number => (mean === null ? 1 : (high - low) / 2 / mean);
 
-/** What takes a service down is mostly a takeover that does not work, and seldom a second fault: towards these it is pushed less. */
+/**
+ * Forces second faults less than the default: a service is mostly taken down by a failed failover, and seldom by a
+ * second fault.
+ */
 const PUSHED = { ...EFFORT, force: 0.5 };
 
-/** Services that are alike must not meet the same failures: their errors would add up, not cancel. */
+/**
+ * Gives a service its own seed. Identical services with common random numbers would have errors that add up instead of
+ * canceling.
+ */
 function withOwnSeed({ scenario, design }: Question, member: number): Question {
   return { scenario: { ...scenario, seed: `${scenario.seed}/${member}` }, design };
 }
 
-/** A small chain is solved; else rare things are drawn more often, or not, where it turns out that this is no help. */
+/** Solves a small chain exactly; otherwise uses rare-event simulation, which falls back if it does not help. */
 function choiceFor({ scenario, design }: Question, ask: Ask): Choice {
   if (ask.method !== "auto") return choiceOf(scenario, design, ask);
   if (isSolvable(design.model, scenario.seed, ask))
@@ -113,7 +120,7 @@ function choiceFor({ scenario, design }: Question, ask: Ask): Choice {
   return { method: "accelerated", sampling: "accelerated", why: "one of several services", run };
 }
 
-/** Services, each by itself, and what they come to as if they shared nothing. */
+/** Combines isolated services as if they were independent. */
 export const combined = ({ stack }: StackQuestion, alone: readonly (Alone | null)[]): Members => ({
   alone,
   together: new Combination(
@@ -130,7 +137,7 @@ function externalFigures({ unavailability, outage }: External): OwnFigures {
   };
 }
 
-/** A cluster in the long run; its mission and single outages are those of the whole. */
+/** Evaluates a cluster's steady state. The mission and individual outages are evaluated for the whole stack. */
 function longRunOf(name: string, { scenario, design }: Question, choice: Choice, ask: Ask): Result {
   const less = { ...ask, mttfEvents: 1, exact: { ...ask.exact, insight: false } };
   try {

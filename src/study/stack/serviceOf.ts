@@ -9,13 +9,13 @@ import type { Alone } from "./members.js";
 import { understoodOf } from "./stackGrounds.js";
 import { type StackQuestion, sharedDomains } from "./stackQuestion.js";
 
-/** What is known of all services: put together as if they shared nothing, and as the whole was seen. */
+/** The results for all services: combined as if independent, and measured on the whole stack. */
 interface Whole {
   readonly together: Combination;
   readonly figures: Figures;
 }
 
-/** One service by itself, with what it depends on, and what it means to users. */
+/** Builds one service's result: in isolation, with its dependencies, and its impact on users. */
 export function serviceOf(question: StackQuestion, service: number, alone: Alone | null, whole: Whole): ServiceResult {
   const { stack, clusters } = question;
   const { own } = stack.members[service]!;
@@ -38,8 +38,8 @@ export function serviceOf(question: StackQuestion, service: number, alone: Alone
 }
 
 /**
- * What is left of a service's downtime, and what users are spared, if it never
- * fails by itself: where sites take several at once, only the whole tells.
+ * Computes a service's remaining downtime, and the downtime that users are spared, if it never fails by itself. With
+ * shared sites, these come from the whole model.
  */
 function ifPerfect(question: StackQuestion, service: number, { together, figures }: Whole) {
   const [spares, others] = perfectLevels(service);
@@ -54,8 +54,8 @@ function ifPerfect(question: StackQuestion, service: number, { together, figures
 }
 
 /**
- * Where services fail together their outages are seen in the whole alone;
- * one that is simulated in one tells how long they are down, not how often.
+ * Computes a service's outages including its dependencies. With shared sites they come from the whole model, and a
+ * joint simulation gives only their total time, not their frequency.
  */
 function withOthers(question: StackQuestion, service: number, { together, figures }: Whole): Outages {
   const { down } = together.services[service]!;

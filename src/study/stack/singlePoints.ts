@@ -8,13 +8,16 @@ import type { Question } from "../answer.js";
 import type { Combination } from "./combination.js";
 import { domainsOf, type StackQuestion, withoutStrikes } from "./stackQuestion.js";
 
-/** What alone takes a service down: faults of its nodes, and sites of the stack by name; null where it is too large to tell. */
+/**
+ * The node faults and the stack's sites that each take a service down alone; null if the service is too large to
+ * analyze.
+ */
 type Alone = { readonly faults: readonly string[]; readonly sites: readonly string[] } | null;
 
 /**
- * What alone takes down what users see: services that others run and that have no second; of the clusters that have none the single faults
- * that take them down; and sites that take several services at once which could stand in for one another. `untold`: clusters too large to
- * look for these.
+ * Finds the single points of failure of the user-facing services: external services without an alternative, single
+ * faults of clusters without an alternative, and sites that take down several mutually redundant services at once.
+ * `unchecked` lists the clusters too large to analyze.
  */
 export function singlePointsOf(
   question: StackQuestion,
@@ -47,7 +50,7 @@ function aloneOf(question: StackQuestion, service: number): Alone {
   const sites = [...domainsOf(question)].flatMap(([name, inside]) =>
     inside.filter((one) => one.service === service).map(({ domain }) => ({ name, domain })),
   );
-  /** Faults that take it down where of these sites only one fails, or none. */
+  /** Lists the faults that take the cluster down if only the `failing` site can fail, or none. */
   const faultsWith = (failing?: number) => {
     const others = sites.map(({ domain }) => domain).filter((domain) => domain !== failing);
     return lastingFaults(others.length > 0 ? withoutStrikes(cluster, others) : cluster);
@@ -58,16 +61,22 @@ function aloneOf(question: StackQuestion, service: number): Alone {
   return { faults, sites: taking.map(({ name }) => name) };
 }
 
-/** Faults that a node gets over by itself where it is: nobody would call a process that is started again a single point of failure. */
+/**
+ * Lists the faults from which a node recovers by itself in place. A process that restarts is not a single point of
+ * failure.
+ */
 function restartedInPlace({ spec }: Scenario): string[] {
   const modes = spec.classes.flatMap((kind) => kind.modes);
   return modes.filter(({ recovery, needsCrew }) => recovery === "in-place" && !needsCrew).map(({ name }) => name);
 }
 
-/** States to which one fault may lead. */
+/** The maximum number of states reachable by one fault. */
 const MOST_STATES = 20_000;
 
-/** Single faults that take a cluster down until something is repaired or a person acts; null where it is too large to tell. */
+/**
+ * Finds the single faults that take a cluster down until a repair or an operator's action; null if it is too large to
+ * analyze.
+ */
 function lastingFaults({ scenario, design: { model } }: Question): string[] | null {
   const isLasting = ({ faults, outage }: Insight["cutSets"][number]) => faults.length === 1 && outage === "lasting";
   const restarted = restartedInPlace(scenario);

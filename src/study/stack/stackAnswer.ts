@@ -25,12 +25,13 @@ import { structureOf } from "./structure.js";
 import { groundsOf, wholeOf } from "./whole.js";
 
 /**
- * Everything `run` and `solve` say about a stack. Each service is solved or simulated by itself, and what they come to together is
- * computed; single outages, and all figures where a simulation is asked for, are seen in a simulation of the whole.
+ * Evaluates a stack, returning everything that `run` and `solve` report. Each service is solved or simulated in
+ * isolation, and the results are combined analytically. Individual outages, and all metrics if a simulation is
+ * requested, come from simulating the whole stack.
  */
 export function answerStack(question: StackQuestion, ask: Ask): StackResult {
   const { scenario, stack } = question;
-  // A stack that is too entangled is refused before any service is simulated.
+  // Reject a stack whose diagram is too large before simulating any service.
   structureOf(stack, (service) => (stack.members[service]!.own ? ["down"] : []));
   const grounds = groundsOf(question, ask);
   const { alone, together } = grounds;
@@ -93,7 +94,7 @@ export function answerStack(question: StackQuestion, ask: Ask): StackResult {
   };
 }
 
-/** The stack as it was written, without the service that stands for its environment. */
+/** Returns the stack as written, without the service that represents its environment. */
 function removeFromStack({ scenario, clusters }: StackQuestion): StackQuestion {
   const stack = scenario.stack!;
   return {
@@ -113,7 +114,10 @@ function collectStackEvidence({ stack, clusters }: StackQuestion, time: OneTime)
   return { observations };
 }
 
-/** U/f, each with its own error; that they rise together makes the interval wider than it need be. */
+/**
+ * Estimates the mean outage duration as downtime over frequency. It ignores their positive correlation, so the interval
+ * is conservative.
+ */
 function meanOutage(down: Estimate, outages: Estimate): Estimate | null {
   if (down.mean === null || outages.mean === null || outages.mean === 0) return null;
   const mean = down.mean / outages.mean;

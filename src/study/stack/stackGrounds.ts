@@ -19,7 +19,7 @@ export const nodesOf = ({ clusters }: StackQuestion): number =>
 
 const isEnvironment = ({ own }: Member): boolean => own?.kind === "external" && own.isEnvironment === true;
 
-/** What was understood of the whole, in words. */
+/** Describes a stack in one line: its services, clusters and nodes. */
 export function understood(question: StackQuestion): string {
   const members = question.stack.members.filter((member) => !isEnvironment(member));
   const ofKind = (kind: string) => members.filter(({ own }) => own?.kind === kind).length;
@@ -32,7 +32,7 @@ export function understood(question: StackQuestion): string {
   return `${counted(members.length, "service")}: ${parts.filter((part) => part !== "").join(", ")}`;
 }
 
-/** What was understood of one service, in words. */
+/** Describes one service of a stack in one line. */
 export function understoodOf({ stack, clusters }: StackQuestion, service: number): string {
   const { own } = stack.members[service]!;
   if (!own) return "what it depends on";
@@ -48,7 +48,7 @@ export function methodOf(question: StackQuestion, { alone, longRun }: Grounds, w
   return isSolved && sharedDomains(question).length === 0 ? "exact" : "combined";
 }
 
-/** Of more services than this only the first few are named, or nobody would get to what is said of them. */
+/** With more than `max` services only the first `few` are named, so that the message stays readable. */
 const NAMED = { most: 30, few: 3 } as const;
 
 const listed = (names: readonly string[]): string =>
@@ -56,7 +56,7 @@ const listed = (names: readonly string[]): string =>
     ? `${names.slice(0, NAMED.few).join(", ")} and ${names.length - NAMED.few} more`
     : names.join(", ");
 
-/** What is said of services, each sentence once, with those it is said of. */
+/** Groups the services' messages by text, prefixing each with the services it applies to. */
 function gathered<T extends { readonly text: string }>(
   { stack }: StackQuestion,
   alone: readonly (Alone | null)[],
@@ -74,15 +74,18 @@ function gathered<T extends { readonly text: string }>(
   return [...about].map(([text, { one, names }]) => ({ ...one, text: `${listed(names)}: ${text}` }));
 }
 
-/** What is left out, with the services it is left out of. */
+/** Lists what is not modeled, with the services that each item applies to. */
 export const notModelledOf = (question: StackQuestion, alone: readonly (Alone | null)[]): string[] =>
   gathered(question, alone, ({ notModelled }) => notModelled.map((text) => ({ text }))).map(({ text }) => text);
 
-/** Seconds that a switch is told for, and the share of the downtime from which on it is told. */
+/**
+ * The switchover time that the warning uses as its unit. It is given if that adds at least `MIN_DOWNTIME_SHARE` of the
+ * downtime.
+ */
 const SWITCH = 60;
 const MATTERS = 0.05;
 
-/** Services that stand in for one another do so at once; users need a while to get from one to the other. */
+/** Warns that redundant services replace each other instantly in the model, whereas real users need time to switch. */
 function switchesOf({ stack }: StackQuestion, services: StackResult["services"], down: Estimate): Result["warnings"] {
   return stack.services.flatMap((dependencies, s) =>
     dependencies.flatMap(({ of, need, hard }) => {
@@ -96,7 +99,7 @@ function switchesOf({ stack }: StackQuestion, services: StackResult["services"],
   );
 }
 
-/** What people get wrong with a stack, and with each of its clusters. */
+/** Lists the warnings about a stack and about each of its clusters. */
 export function warningsOf(
   question: StackQuestion,
   together: Combination,
@@ -109,7 +112,7 @@ export function warningsOf(
   const external = stack.members
     .filter((member) => member.own?.kind === "external" && !isEnvironment(member))
     .map(({ name }) => name);
-  // What is said for all services is heard if one of them goes by it.
+  // A setting shared by all services is unused only if none of them uses it.
   const isInVain = alone.every((one) => !one?.result || one.result.warnings.some(({ code }) => code === IN_VAIN));
   const isOutOfReach = availability !== undefined && left > 1 - availability;
   const cause = stack.members.some(isEnvironment) ? "the environment, with what others run," : "what others run";
@@ -149,13 +152,16 @@ export function notesOf(
   );
 }
 
-/** Of the assumptions of a stack's scenario, those of its environment. The others are defaults of a cluster, which a stack does not use. */
+/**
+ * Lists the assumptions of a stack's scenario that concern its environment. The others are cluster defaults, which a
+ * stack does not use.
+ */
 const listEnvironmentAssumptions = ({ assumptions, environment }: Scenario): Scenario["assumptions"] =>
   environment.modeledOutages.length === 0
     ? []
     : assumptions.filter(({ preset }) => /^(disruption|site|changes|rollout|practice)\./.test(preset));
 
-/** Each default once, with the services that use it. */
+/** Lists each default once, with the services that use it. */
 export function assumptionsOf({ scenario, stack, clusters }: StackQuestion): StackResult["assumptions"] {
   const used = new Map<string, Assumption & { services: string[] }>();
   const add = (one: Assumption, service: string) => {

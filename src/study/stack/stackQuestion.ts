@@ -10,15 +10,15 @@ import type { Scenario, StackSpec } from "../../scenario/scenario.js";
 import { designOf, type Question } from "../answer.js";
 import { addEnvironment } from "../forecast/stackForecast.js";
 
-/** A scenario of a stack, and of each cluster in it the scenario and the design. */
+/** A stack's scenario, with the scenario and design of each cluster in it. */
 export interface StackQuestion {
   readonly scenario: Scenario;
   readonly stack: StackSpec;
-  /** By number; null: the service is no cluster. */
+  /** Indexed by service; null if the service is not a cluster. */
   readonly clusters: readonly (Question | null)[];
 }
 
-/** The stack of a scenario with the designs it names; or what does not fit them, each with its place. */
+/** Resolves the designs of a stack's clusters, or returns the validation errors, each with its service. */
 export function stackQuestionOf(scenario: Scenario, written: StackSpec): StackQuestion | { complaints: Complaint[] } {
   const stack = addEnvironment(scenario, written);
   const fitted = stack.members.map(({ own }) => (own?.kind === "cluster" ? designOf(own.scenario) : null));
@@ -31,7 +31,10 @@ export function stackQuestionOf(scenario: Scenario, written: StackSpec): StackQu
   return { scenario, stack, clusters: fitted.map((one) => (one && "design" in one ? one : null)) };
 }
 
-/** The whole as one model, to be simulated or enumerated like any other. Levels of each service are needed only where they fail together. */
+/**
+ * Builds one model of the whole stack, to simulate or solve like any other. Reward variables per service are needed
+ * only if services fail together.
+ */
 export const modelOf = withRecipe(
   "stack",
   (question: StackQuestion, ofEach: boolean = sharedDomains(question).length > 0): StackModel => {
@@ -46,7 +49,7 @@ export const modelOf = withRecipe(
 
 type Domains = ReadonlyMap<string, readonly DomainOfService[]>;
 
-/** The failure domains of the stack that fail, by name, and the services that are in each. */
+/** Returns the stack's failure domains that can fail, by name, with the services in each. */
 export const domainsOf: (question: StackQuestion) => Domains = remembered(domainsIn, new WeakMap());
 
 function domainsIn({ stack, clusters }: StackQuestion): Domains {
@@ -61,15 +64,15 @@ function domainsIn({ stack, clusters }: StackQuestion): Domains {
   return known;
 }
 
-/** Those that more than one of its services is in. */
+/** Lists the failure domains that contain more than one service. */
 export const sharedDomains = (question: StackQuestion): (readonly DomainOfService[])[] =>
   [...domainsOf(question).values()].filter((domain) => domain.length > 1);
 
-/** A failure domain as its service knows it. */
+/** Returns the specification of a failure domain within one service. */
 export const domainOf = ({ clusters }: StackQuestion, { service, domain }: DomainOfService): DomainSpec =>
   clusters[service]!.scenario.spec.sites![domain]!;
 
-/** The same stack, in which no failure domain fails that several services are in. */
+/** Returns the stack with failures disabled in every domain that several services share. */
 export function withoutSharedStrikes(question: StackQuestion): StackQuestion {
   const shared = sharedDomains(question).flat();
   const clusters = question.clusters.map((cluster, service) => {
@@ -79,7 +82,7 @@ export function withoutSharedStrikes(question: StackQuestion): StackQuestion {
   return { ...question, clusters };
 }
 
-/** The same cluster, in which some of its failure domains never fail. */
+/** Returns the cluster with failures disabled in the given domains. */
 export function withoutStrikes({ scenario }: Question, of: readonly number[]): Question {
   const { spec, architecture } = scenario;
   const sites = spec.sites!.map((site, domain) => (of.includes(domain) ? { ...site, fails: undefined } : site));

@@ -27,27 +27,29 @@ import { forgottenAfter, type LongRun, longestOutage, longRun } from "./longRun.
 import { type Alone, combined, type Members, membersOf } from "./members.js";
 import { domainOf, modelOf, type StackQuestion, sharedDomains, withoutSharedStrikes } from "./stackQuestion.js";
 
-/** Strikes until all is forgotten, on average, from which on services are hardly ever left alone. */
+/**
+ * Above this mean number of site failures per settling time, services are too rarely undisturbed for the decomposition.
+ */
 const OFTEN = 0.5;
-/** Of the error allowed, what the calm may have and what follows strikes: together all of it, by Pythagoras. */
+/** The shares of the allowed error for the baseline and for the failure episodes. In quadrature they add up to 1. */
 const CALM = 0.8;
 const STRUCK = 0.6;
-/** Of the time allowed. */
+/** The share of the time limit spent on the baseline. */
 const HALF = 0.5;
-/** Copies followed before the first look, and where the time is over. */
+/** The episodes sampled before the first precision check. `MIN_EPISODES` suffice if the time limit is reached. */
 const LEAST = 400;
 const FEWEST = 2;
 /**
- * Levels of a hundred services. Every activity pays for all levels: where there are more it counts as so many times the work, and once
- * that is spent fewer copies will do.
+ * The reward variables of a hundred services. Every activity pays for all rewards, so with more it counts as
+ * proportionally more work, and once the budget is spent `episodes` suffice.
  */
 const WIDE = { levels: 503, copies: 100 } as const;
 
 /**
- * Services that stand in the same sites share nothing else. While no site is struck, and none is remembered, each is independent of the
- * others, and what they come to is computed. What follows when one is struck is simulated, in all of them at once. The long run is made
- * of both: each strike into the calm is a renewal.
- * @returns null where sites age, or are struck too often for that.
+ * Evaluates a stack whose services share only sites, by a regenerative decomposition. In the baseline, with no site
+ * failure or its aftermath, services are independent and are combined analytically. The episode after a site failure is
+ * simulated for all services at once. Each failure from the baseline is a renewal, which gives the steady state.
+ * @returns null if sites age or fail too often for this.
  */
 export function besideStrikes(question: StackQuestion, ask: Ask): (Members & { readonly longRun: LongRun }) | null {
   const model = modelOf(question);
@@ -72,7 +74,7 @@ export function besideStrikes(question: StackQuestion, ask: Ask): (Members & { r
   return { ...combined(question, alone), longRun: longRunOf(calm.together, struck, withDependents(question, inSites)) };
 }
 
-/** Services, and all that depend on them, directly or not. */
+/** Returns the given services and all that depend on them, directly or indirectly. */
 function withDependents({ stack }: StackQuestion, first: ReadonlySet<number>): ReadonlySet<number> {
   const met = new Set(first);
   for (const service of fromTheTop(stack).reverse())
@@ -80,14 +82,14 @@ function withDependents({ stack }: StackQuestion, first: ReadonlySet<number>): R
   return met;
 }
 
-/** A service by itself, the sites that it is in included. */
+/** Adds the failures of its sites to the metrics of an isolated service. */
 function aloneInSites(question: StackQuestion, { figures, result }: Alone, service: number, struck: Struck): Alone {
   const [down, short] = ownLevels(service);
   const unavailability = struck.share(figures.unavailability, down);
   const { scenario } = question.clusters[service]!;
   const isAbout = ({ code }: Result["warnings"][number]) => code === NO_COMMON_CAUSE;
   return {
-    // Sites are a common cause, and only with them it is known how many nines there are.
+    // Sites are a common cause, so that warning has to be judged again with the unavailability that includes them.
     result: result && {
       ...result,
       warnings: [
@@ -103,7 +105,10 @@ function aloneInSites(question: StackQuestion, { figures, result }: Alone, servi
   };
 }
 
-/** @param met the services that strikes matter to: what others come to is known from the calm. */
+/**
+ * Combines the baseline and the episodes into steady-state metrics.
+ * @param affected the services that site failures affect; the others keep their baseline metrics.
+ */
 function longRunOf(calm: Combination, struck: Struck, met: ReadonlySet<number>): LongRun {
   const { whole, services } = calm;
   const unavailability = struck.share(calm.share(whole.down), "down");
@@ -127,7 +132,7 @@ function longRunOf(calm: Combination, struck: Struck, met: ReadonlySet<number>):
   );
 }
 
-/** All that a copy depends on beside its number. */
+/** Everything that an episode depends on, apart from its number. */
 interface Striking {
   readonly model: StackModel;
   readonly seed: string;
@@ -144,7 +149,7 @@ const blockOf = task("strikes", (striking: Striking, from: number, count: number
   Array.from({ length: count }, (_, i) => aftermathOf(striking).followed(from + i)),
 );
 
-/** What follows strikes, over many of them, and what that makes of figures of the calm. */
+/** Samples the episodes that follow site failures, and combines them with baseline metrics. */
 class Struck {
   private readonly columns: ReadonlyMap<string, number>;
   private readonly seconds: number[] = [];
@@ -153,7 +158,7 @@ class Struck {
   private events = 0;
   private readonly rate: number;
   private readonly blocks: Blocks<readonly Followed[]>;
-  /** The next ones, where they were followed elsewhere; last first. */
+  /** The next episodes, if a worker sampled them, in reverse order. */
   private ready: Followed[] = [];
 
   constructor(
@@ -168,7 +173,7 @@ class Struck {
     this.blocks = new Blocks((from, count) => blockOf(striking, from, count));
   }
 
-  /** Goes on until it is known well enough what strikes add to the downtime there is in the calm. */
+  /** Samples episodes until the downtime they add to the baseline is known precisely enough. */
   follow(calm: Estimate): void {
     const { seconds, ask, blocks } = this;
     blocks.until = Number.POSITIVE_INFINITY;
@@ -185,12 +190,12 @@ class Struck {
     blocks.drop();
   }
 
-  /** A share of time, of which it is known what it is in the calm. */
+  /** Returns a reward's steady-state share of time, given its baseline share. */
   share(calm: Estimate, level: string): Estimate {
     return atMostAll(this.inTheLongRun(calm, this.after(this.levels, level, this.unseenOutage), 1));
   }
 
-  /** How often a year a level rises, of which the same is known. */
+  /** Returns how often per year a reward rises in the steady state, given its baseline frequency. */
   perYear(calm: Estimate, level: string): Estimate {
     return this.inTheLongRun(calm, this.after(this.rises, level, 1), YEAR);
   }
@@ -205,12 +210,12 @@ class Struck {
     this.events += events;
   }
 
-  /** Seconds from one strike into the calm to the next. */
+  /** The mean seconds from the start of one episode to the start of the next. */
   private get cycle(): number {
     return 1 / this.rate + compensatedSum(this.seconds) / this.seconds.length;
   }
 
-  /** What one strike comes to. */
+  /** Estimates a reward's mean total per episode. */
   private after(rows: Rows, level: string, unseen: number): Estimate {
     const totals = rows.column(this.columns.get(level)!);
     return positiveTotalInterval(totals, 1, bunched(totals), this.ask.level, unseen);

@@ -2,31 +2,35 @@ import { type Dependencies, endToEnd, fromTheTop, type Standing, standings } fro
 import { Diagram, MOST_STEPS, type Statement, TooEntangled } from "../../kernel/decisionDiagram/diagram.js";
 import { getOrCompute } from "../../kernel/remembered.js";
 
-/** What may be so of a service: it is down by itself, does less by itself, or a storm harms it, by the number of the dependency. */
+/**
+ * A basic event of a service: it is down by itself, is short of capacity by itself, or is taken down by the soft
+ * dependency with this index.
+ */
 export interface Cause {
   readonly service: number;
   readonly what: "down" | "short" | number;
 }
 
-/** When each service of a stack is down, and the whole, as statements about causes. */
+/** A stack's structure function: when each service and the whole are down, as decision diagrams over basic events. */
 export interface Structure {
   readonly diagram: Diagram;
-  /** By the number of their events in the diagram. */
+  /** The basic events, indexed by their variable in the diagram. */
   readonly causes: readonly Cause[];
   readonly services: readonly Standing<Statement>[];
   readonly whole: Standing<Statement>;
 }
 
-/** What may be so of a service by itself. */
+/** Lists the states in which a service can fail by itself. */
 type Ways = (service: number) => readonly ("down" | "short")[];
 
-/** Steps that take no time. */
+/** The step limit of the first attempt, small enough to take no noticeable time. */
 const FEW_STEPS = 30_000;
 
 /**
- * The size of a diagram hangs on the order of its events, and no order suits every stack. As they are met, what many services share
- * comes early; from the top, layers stay together, and a long list of dependencies costs no more than its length.
- * @throws TooEntangled where neither will do.
+ * Builds a stack's structure function, trying two variable orders, since a diagram's size depends on the order and none
+ * suits every stack. In order of encounter, widely shared services come early. From the top down, layers stay together,
+ * and a long list of dependencies costs only its length.
+ * @throws DiagramTooLargeError if neither order works.
  */
 export function structureOf(stack: Dependencies, ways: Ways): Structure {
   const tried = (first: readonly number[], steps: number): Structure | undefined => {
@@ -40,7 +44,7 @@ export function structureOf(stack: Dependencies, ways: Ways): Structure {
   return tried([], FEW_STEPS) ?? tried(fromTheTop(stack), MOST_STEPS) ?? inOrder(stack, ways, [], MOST_STEPS);
 }
 
-/** The causes of the `first` services are asked first, all others as they are met. */
+/** Builds the diagram with the events of the `first` services ordered first, and all others as they are encountered. */
 function inOrder(stack: Dependencies, ways: Ways, first: readonly number[], steps: number): Structure {
   const diagram = new Diagram(steps);
   const causes: Cause[] = [];

@@ -22,20 +22,20 @@ import { type Members, membersOf } from "./members.js";
 import { modelOf, type StackQuestion, sharedDomains } from "./stackQuestion.js";
 import { besideStrikes } from "./struckSites.js";
 
-/** Of the work, the share that goes into single outages where the long run is known without them. */
+/** The share of the event budget for individual outages, if the steady state is known without them. */
 const FOR_OUTAGES = 0.1;
-/** Outages below which little is known of how long they last: rare ones are then drawn more often. */
+/** With fewer observed outages, little is known about their duration, so rare-event simulation is used. */
 const FEW = 100;
-/** Services beyond which that takes too long: each step weighs the clocks of all. */
+/** With more services, rare-event simulation is too slow: each step weights the clocks of all. */
 const WEIGHED = 100;
 
-/** What is known of the services, and what the long run of the whole comes to by that. */
+/** The results of the individual services, and the stack's steady state derived from them. */
 export interface Grounds extends Members {
-  /** Null where only the whole in one tells. */
+  /** Null if only a joint model of all services can give it. */
   readonly longRun: LongRun | null;
 }
 
-/** What is found without simulating or solving all services in one. */
+/** Computes what can be known without simulating or solving all services jointly. */
 export function groundsOf(question: StackQuestion, ask: Ask): Grounds {
   const isSampled = ask.method === "crude" || ask.method === "accelerated";
   if (sharedDomains(question).length === 0) {
@@ -46,7 +46,10 @@ export function groundsOf(question: StackQuestion, ask: Ask): Grounds {
   return (isApart ? besideStrikes(question, ask) : null) ?? { ...membersOf(question, ask), longRun: null };
 }
 
-/** End to end: in the long run what the services come to together; single outages are seen in a simulation of the whole. */
+/**
+ * Computes a stack's end-to-end metrics: the steady state from the combined services, and individual outages from a
+ * simulation of the whole.
+ */
 export function wholeOf(question: StackQuestion, { longRun }: Grounds, ask: Ask): Figures {
   if (ask.method === "crude") return simulated(question, ask);
   if (ask.method === "accelerated") return accelerated(question, ask) ?? simulated(question, ask);
@@ -55,7 +58,10 @@ export function wholeOf(question: StackQuestion, { longRun }: Grounds, ask: Ask)
   return { ...singleOutages(question, longRun, { ...ask, maxEvents: ask.maxEvents * FOR_OUTAGES }), ...longRun };
 }
 
-/** What a simulation of the whole shows beside the long run; nothing where something strikes so often that none ends in reasonable time. */
+/**
+ * Simulates the whole stack for the metrics beyond the steady state. Omits them if events are so frequent that a
+ * replication would take too long.
+ */
 function singleOutages(question: StackQuestion, longRun: LongRun, ask: Ask): Omit<Figures, keyof LongRun> {
   try {
     const seen = simulated(question, ask, undefined, modelOf(question, false));
@@ -68,7 +74,10 @@ function singleOutages(question: StackQuestion, longRun: LongRun, ask: Ask): Omi
   }
 }
 
-/** Services that fail together are one model: a chain where that is small, or asked for, else a simulation. */
+/**
+ * Evaluates services that fail together as one model: a Markov chain if it is small or requested, otherwise a
+ * simulation.
+ */
 function inOne(question: StackQuestion, ask: Ask): Figures {
   const model = modelOf(question);
   const { seed, horizon } = question.scenario;
@@ -81,7 +90,7 @@ function inOne(question: StackQuestion, ask: Ask): Figures {
   return besideSample(solved(), sampled);
 }
 
-/** The long run alone, without what only a simulation shows. */
+/** Returns the steady-state metrics alone, without those that need a simulation. */
 const unsimulated = (longRun: LongRun): Figures => ({
   ...foundBy(readerOf(longRun)),
   ...longRun,
@@ -105,7 +114,7 @@ function simulated(question: StackQuestion, ask: Ask, begun?: Replications, mode
   return { ...figures, notes: [...figures.notes, ...lengthNotes(sample, observationOf(question), ask)] };
 }
 
-/** With rare failures drawn more often; null where that cannot be done, or cannot be trusted. */
+/** Runs a rare-event simulation of the whole stack; null if it is not possible or cannot be trusted. */
 function accelerated(question: StackQuestion, ask: Ask, begun?: AcceleratedRun): Figures | null {
   const { scenario } = question;
   const model = modelOf(question);
@@ -116,7 +125,7 @@ function accelerated(question: StackQuestion, ask: Ask, begun?: AcceleratedRun):
   return { ...figures, credits: paidBack(question, ask) };
 }
 
-/** What is paid by the month needs ordinary replications: no month is made of what is drawn more often. */
+/** Estimates monthly SLA credits by plain Monte Carlo, since rare-event branches do not form months. */
 function paidBack(question: StackQuestion, ask: Ask): Estimate {
   const { slaCredit, seed } = question.scenario;
   if (!slaCredit) return UNKNOWN;
@@ -126,7 +135,7 @@ function paidBack(question: StackQuestion, ask: Ask): Estimate {
   return credits(sample, model.services.count, ask.level);
 }
 
-/** What a replication of the whole stack is to observe. */
+/** Builds the specification of what each replication of the whole stack records. */
 export function observationOf(question: StackQuestion): Observation {
   const { horizon, warmup, objectives } = question.scenario;
   const rto = askedOf(objectives.rto, "node") ?? Number.POSITIVE_INFINITY;

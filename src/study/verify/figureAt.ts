@@ -3,18 +3,21 @@ import { MOST_PROBLEMS } from "../../input/diagnostics/problem.js";
 import { remembered } from "../../kernel/remembered.js";
 import type { Estimate } from "../../kernel/statistics/estimates.js";
 
-/** What stands at a path of a result. */
+/** The value at a path of a result. */
 export type Found =
   | ({ readonly is: "estimate" } & Estimate)
   | { readonly is: "number"; readonly mean: number }
   | { readonly is: "word"; readonly word: string }
   | { readonly is: "block"; readonly keys: readonly string[] }
-  /** The result has this figure but no value for it: it, or a block around it, is null. */
+  /** The result has this metric but no value for it: the metric or an enclosing block is null. */
   | { readonly is: "absent" }
-  /** There is no such figure; `why` says which there are. */
+  /** There is no such metric; `why` lists those that exist. */
   | { readonly is: "unknown"; readonly why: string };
 
-/** Looks up many figures of a result, each once. Advice takes long to find and to read: only the first unknown ones get it. */
+/**
+ * Creates a cached lookup of a result's metrics. Suggestions are slow to find and long to read, so only the first
+ * unknown metrics get them.
+ */
 export function figuresOf(result: object): (path: string) => Found {
   let unknowns = 0;
   return remembered((path: string) => {
@@ -24,7 +27,7 @@ export function figuresOf(result: object): (path: string) => Found {
   });
 }
 
-/** Looks up a figure by its path in `--json`: `mission.downtime`, `warnings.0.code`. */
+/** Looks up a metric by its path in `--json`: `mission.downtime`, `warnings.0.code`. */
 function figureAt(result: object, path: string, advises: boolean): Found {
   let here: unknown = result;
   let walked = "";
@@ -45,7 +48,7 @@ function found(value: unknown): Found {
   return saysNothing(value) ? { is: "absent" } : { is: "estimate", ...value };
 }
 
-/** No value, and anything is possible: every figure would pass. */
+/** Checks whether an estimate has no mean and an unbounded interval, so that any expected value would pass. */
 function saysNothing({ mean, low, high }: Estimate): boolean {
   return mean === null && low <= 0 && high === Number.POSITIVE_INFINITY;
 }

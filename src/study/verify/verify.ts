@@ -2,21 +2,21 @@ import type { Check } from "../../results/verify.js";
 import type { Expectation } from "../../scenario/prices/expectation.js";
 import { type Found, figuresOf } from "./figureAt.js";
 
-/** Relative difference allowed between an exact figure and its value when the expectation does not say. */
+/** The relative difference allowed between an exact metric and its expected value if the expectation gives none. */
 const CLOSE = 1e-9;
 
 /**
- * Holds every expectation against the `--json` answers of two readings; null = that reading was not made.
- *
- * - exact: |got − value| ≤ relative · |value|, or ≤ absolute. Where the reading had to replace laws (`approximated`) only
- *   expectations that say `within` are checked; the others are skipped.
- * - simulated: the interval of the figure must hold the value; `within` does not widen it. A figure without an interval
- *   (a number of nodes, or one that no chance takes part in) is compared as an exact one.
- * - a word must be equal.
- * - between: the number, or the mean of the estimate whatever its interval, must lie there.
- * - a figure that one reading cannot give is skipped there if the other gives it; if none does, it is missed.
- *
- * One entry for each expectation and reading, in that order. An expectation whose entries are all skipped is unverified.
+ * Checks every expectation against the `--json` results of the exact solver and of a simulation; null means that it was
+ * not run.
+ * - exact: |got − value| ≤ relative · |value|, or ≤ absolute. If the solver approximated distributions
+ * (`approximated`), only expectations with `within` are checked.
+ * - simulated: the confidence interval must contain the value; `within` does not widen it. A metric without an
+ * interval, such as a node count, is compared as exact.
+ * - A word must be equal.
+ * - between: the number, or the estimate's mean regardless of its interval, must be in the range.
+ * - A metric that one solver lacks is skipped there if the other has it; if neither has it, the check fails.
+ * Returns one entry per expectation and solver, in that order. An expectation whose entries are all skipped is
+ * unverified.
  */
 export function checkExpectations(
   expectations: readonly Expectation[],
@@ -66,7 +66,7 @@ function judgeSimulated(expectation: Expectation, found: Found): Judged {
   return judge(expectation, found);
 }
 
-/** Compares without regard to intervals. */
+/** Compares a value with an expectation, ignoring confidence intervals. */
 function judge(expectation: Expectation, found: Found): Judged {
   const miss = (got: Check["got"], why: string): Judged => ({ got, verdict: "miss", why });
   const { value, equals, between } = expectation;

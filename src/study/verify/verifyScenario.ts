@@ -15,13 +15,13 @@ import { answerStack } from "../stack/stackAnswer.js";
 import type { StackQuestion } from "../stack/stackQuestion.js";
 import { checkExpectations } from "./verify.js";
 
-/** Confidence at which a simulated interval must hold the expected value. */
+/** The confidence level at which a simulated interval must contain the expected value. */
 const LEVEL = 0.999;
 
-/** Larger chains are only simulated: verifying is to be quick. */
+/** Larger chains are only simulated, to keep verification fast. */
 const SOLVED = 20_000;
 
-/** Solves a scenario, simulates it with each of the seeds, and holds its expectations against all of it. */
+/** Solves a scenario, simulates it with each seed, and checks its expectations against all results. */
 export const verifyScenario = (scenario: Scenario, design: Design, seeds: readonly string[], ask: Ask): Check[] =>
   held(
     scenario,
@@ -30,7 +30,7 @@ export const verifyScenario = (scenario: Scenario, design: Design, seeds: readon
     seeds.map((seed) => answer({ ...scenario, seed }, design, { ...ask, method: "crude", level: LEVEL })),
   );
 
-/** The same of a stack, simulated as a whole. */
+/** Verifies the expectations of a stack, which is simulated as a whole. */
 export const verifyStack = (question: StackQuestion, seeds: readonly string[], ask: Ask): Check[] =>
   held(
     question.scenario,
@@ -38,13 +38,13 @@ export const verifyStack = (question: StackQuestion, seeds: readonly string[], a
     seeds.map((seed) => answerStack(seeded(question, seed), { ...ask, method: "crude", level: LEVEL })),
   );
 
-/** The same question, every service of it too, with another seed. */
+/** Sets the seed of a stack and of each of its services. */
 function seeded(question: StackQuestion, seed: string): StackQuestion {
   const clusters = question.clusters.map((one) => one && { ...one, scenario: { ...one.scenario, seed } });
   return { ...question, clusters, scenario: { ...question.scenario, seed } };
 }
 
-/** What is expected, held against the exact reading, where its chain is not too large, and against simulations. */
+/** Checks expectations against the exact solution, unless its chain is too large, and against the simulations. */
 function held(
   { expect }: Scenario,
   solve: () => Result | StackResult,
@@ -57,7 +57,9 @@ function held(
   ];
 }
 
-/** The same for an experiment on the scenario's own cluster. */
+/**
+ * Runs an experiment on the scenario's own cluster with each seed, and checks the scenario's expectations against it.
+ */
 export function verifyExperiment(
   scenario: Scenario,
   design: Design,
@@ -70,7 +72,7 @@ export function verifyExperiment(
   });
 }
 
-/** Plays a drill with each of the seeds and holds the scenario's expectations against it. */
+/** Runs a drill with each seed, and checks the scenario's expectations against it. */
 export function verifyDrill(scenario: Scenario, drill: Drill, seeds: readonly string[]): Check[] {
   return seeds.flatMap((seed) =>
     checkExpectations(scenario.expect, null, playDrill({ ...scenario, seed }, drill, LEVEL)),

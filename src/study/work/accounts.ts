@@ -16,12 +16,12 @@ import { demandOver } from "./demandOver.js";
 import { enoughNodes, latencyByNodes } from "./pools.js";
 import { downInHours, goesByHours } from "./serviceHours.js";
 
-/** What a scenario asks of the work beside its being served: each an account of its own. */
+/** Builds an account for each thing that a scenario tracks about its workload beyond availability. */
 export const accountsOf = withRecipe("accounts", (scenario: Scenario, { model }: Design): Account[] => {
   const hours = serviceHoursOf(scenario.objectives);
   const inHours = hours && goesByHours(scenario) ? [downInHours(hours)] : [];
   const hourly = model.levels.includes(PRICED_DOWN) ? describeHourlyPrice(scenario) : undefined;
-  // No state of the model knows how long an outage has lasted.
+  // This needs an account because no state of the model records how long an outage has lasted.
   const priced = hourly && scenario.downtimeCost?.later ? [new PricedDowntime(model, hourly)] : [];
   return [...inHours, ...priced, ...workOf(scenario, model)];
 });
@@ -30,7 +30,7 @@ function workOf({ spec }: Scenario, model: Design["model"]): Account[] {
   const { checkpoints, stream, batch, requests, pattern } = spec;
   const demand = demandOver(pattern);
   const { slots, room = 1 } = isClusterModel(model) ? model.cluster.plant : { slots: 1 };
-  // Where several share a node each has its part of it, and a node takes all of its own with it.
+  // If several pods share a node, each has its share of the capacity, and a lost node takes all its pods down.
   const load = spec.load && { ...spec.load, capacityPerNode: spec.load.capacityPerNode / room };
   const pool = { slots, lostAtOnce: room > 1 ? Math.ceil(slots / spec.nodes) : 1 };
   if (model.services.count > 1) return [];
@@ -43,7 +43,7 @@ function workOf({ spec }: Scenario, model: Design["model"]): Account[] {
   ];
 }
 
-/** What is asked of the work and cannot be had from this design. */
+/** Warns of workload requirements that this design cannot evaluate or meet. */
 export function workWarnings({ spec }: Scenario, { model }: Design): Warning[] {
   const { stream, batch, requests, load, pattern } = spec;
   const { count } = model.services;

@@ -9,7 +9,10 @@ import type { Account } from "../../solvers/simulation/observers/account.js";
 import type { DemandOver } from "./demandOver.js";
 import { perYear, Violations, yearWithout } from "./violations.js";
 
-/** Seconds behind; times that a backlog was caught up with, and how long that took; those that lasted too long, and years with one. */
+/**
+ * The account's columns: seconds behind, number of catch-ups, their total duration, late catch-ups, and years with a
+ * late one.
+ */
 const BEHIND = 0;
 const TIMES = 1;
 const CATCHING_UP = 2;
@@ -17,13 +20,13 @@ const LATE = 3;
 const YEARS_LATE = 4;
 const WIDTH = 5;
 
-/** A share of the requests that is all of them, but for rounding. */
+/** A share of the requests that counts as all of them, allowing for rounding. */
 const ALL = 1 - 1e-9;
 
 /**
- * What waits while it is not done, as a fluid and in seconds of demand: it grows by what comes in beyond what is worked off, and
- * shrinks by what capacity is left over. After an outage of d at utilisation ρ that takes d·ρ/(1 − ρ). What is sent to a node that
- * is gone and not yet missed waits there; a service that is down works nothing off.
+ * Creates an account of a stream's backlog, as a fluid measured in seconds of demand. It grows by the input above
+ * throughput and drains by spare capacity: an outage of length d at utilization ρ takes d·ρ/(1 − ρ) to catch up. Work
+ * sent to a node whose failure is undetected waits there, and a service that is down processes nothing.
  */
 export function backlog(
   { caughtUp }: StreamSpec,
@@ -44,7 +47,7 @@ export function backlog(
   let backSince = 0;
   let isLate = false;
   let late = new Violations(0);
-  /** How a day began, in hours in which nothing but the demand changes, and what was caught up with since. */
+  /** The state at the start of a day in which only the demand changes, and the catch-ups since. */
   const day = { from: 0, waiting: 0, row: new Float64Array(WIDTH), took: [] as number[], hasEmptied: false };
   const counts = () => since >= start && since < end;
   const behind = (from: number, to: number) => {
@@ -60,7 +63,10 @@ export function backlog(
     row[at + TIMES]!++;
     row[at + CATCHING_UP]! += took;
   };
-  /** Since the service is back something has waited until `to`: for too long? One that never ends is late in each year from then on. */
+  /**
+   * Records whether the backlog, still present at `to`, has lasted too long since the service came back. One that never
+   * ends is late in every year from then on.
+   */
   const judge = (to: number) => {
     const from = Math.max(start, backSince + (caughtUp ?? Number.POSITIVE_INFINITY));
     if (from >= Math.min(to, end)) return;
@@ -73,7 +79,7 @@ export function backlog(
     since = backSince = from;
     isLate = false;
   };
-  /** For a while the backlog grows, or shrinks, evenly. Until when something waited. */
+  /** Applies linear growth or drain over a period, and returns the time until which there was a backlog. */
   const flow = (grows: number, from: number, to: number): number => {
     if (grows > 0) {
       if (waiting === 0) begins(from);
@@ -95,13 +101,16 @@ export function backlog(
     day.took.length = 0;
     day.hasEmptied = false;
   };
-  /** Hour by hour, years of busy hours would take long: what a day has come to, those like it come to as well. When the last of them ends. */
+  /**
+   * Repeats the last day's totals for the identical days that follow, and returns when the last of them ends. Stepping
+   * hour by hour through years would be slow.
+   */
   const repeated = (now: number, to: number): number => {
     const days = Math.floor((Math.min(to, end, demand.alikeUntil(day.from)) - now) / DAY);
     const goesOn = day.hasEmptied || day.waiting === 0 ? waiting === day.waiting : waiting >= day.waiting;
     if (day.from < start || days < 1 || !goesOn) return now;
     const then = now + days * DAY;
-    // A backlog that is never caught up with is late once.
+    // A backlog that is never cleared counts as late only once.
     const eachDay = day.hasEmptied ? row[at + LATE]! - day.row[LATE]! : 0;
     if (eachDay > 0) late.add(days * eachDay, now - start, then - start);
     for (const column of [BEHIND, TIMES, CATCHING_UP])
@@ -124,7 +133,7 @@ export function backlog(
       waiting = 0;
     },
     pass(levels, from, until) {
-      // What is sent to nodes that are gone is not done, whatever the others could do.
+      // Work sent to failed nodes is not processed, whatever capacity the others have.
       const reached = levels[reaches]!;
       const capacity = reached > 0 ? whole * levels[placed]! : 0;
       const isWell = reached > ALL;

@@ -8,8 +8,9 @@ const MISSED = 0;
 const YEARS_MISSED = 1;
 
 /**
- * Work that begins at set times and has a deadline. While the service is down it stands still, or is lost, and while less than everything is
- * served it is as much slower. Where nothing changes for long all of them end alike, and are reckoned at once.
+ * Creates an account of batch jobs that start at fixed times and have a deadline. A job pauses or restarts while the
+ * service is down, and slows in proportion while it is degraded. During long unchanged periods all jobs end alike and
+ * are counted at once.
  */
 export function deadlines({ every, takes, deadline, startsOver }: BatchSpec, model: Model): Account {
   const served = model.levels.indexOf("served");
@@ -17,12 +18,12 @@ export function deadlines({ every, takes, deadline, startsOver }: BatchSpec, mod
   let at = 0;
   let start = 0;
   let end = 0;
-  /** Of the one that runs: when it began, and the work that is left; 0 = none runs. */
+  /** The running job's start time and remaining work; `left` is 0 if none is running. */
   let begun = 0;
   let left = 0;
   let next = 0;
   let missed = new Violations(0);
-  /** So many, of which the first began at `from`, are not done in time. */
+  /** Records `count` missed deadlines, the first of which is for the job that started at `from`. */
   const miss = (count: number, from: number) => {
     const skipped = Math.max(0, Math.ceil((start - from) / every));
     const counted = Math.min(count, Math.ceil((end - from) / every)) - skipped;
@@ -32,7 +33,7 @@ export function deadlines({ every, takes, deadline, startsOver }: BatchSpec, mod
     row[at + MISSED] = missed.count;
     row[at + YEARS_MISSED] = missed.years;
   };
-  /** Goes on with the one that runs, until it is done, too late, or `to` comes. */
+  /** Advances the running job until it finishes, misses its deadline, or `to` is reached. */
   const goOn = (speed: number, from: number, to: number) => {
     const done = speed > 0 ? from + left / speed : Number.POSITIVE_INFINITY;
     const due = begun + deadline;

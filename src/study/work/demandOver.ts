@@ -2,18 +2,21 @@ import type { PatternSpec } from "../../cluster/demands/patternSection.js";
 import { DAY, HOUR, MONTH, YEAR } from "../../input/units/time.js";
 import { compensatedSum } from "../../kernel/statistics/sum.js";
 
-/** The demand at a moment, as a share of the greatest, and until when it stays so. Seconds from a midnight on which a year begins. */
+/**
+ * Demand over time, as a share of the peak: `at` gives its value and `until` when it next changes. Times are seconds
+ * from midnight at the start of a year.
+ */
 export interface DemandOver {
   at(time: number): number;
   until(time: number): number;
-  /** Until when each day goes as the one before. */
+  /** Returns the time until which each day repeats the previous one. */
   alikeUntil(time: number): number;
   readonly mean: number;
-  /** The share of the time in which it is more than so much. */
+  /** Returns the share of time in which demand exceeds a value. */
   above(demand: number): number;
 }
 
-/** Always the same. */
+/** The profile of constant demand. */
 const EVEN: DemandOver = {
   mean: 1,
   at: () => 1,
@@ -22,7 +25,10 @@ const EVEN: DemandOver = {
   above: (demand) => (demand < 1 ? 1 : 0),
 };
 
-/** By hour and month; they do not depend on one another, so that each hour meets each month alike often. */
+/**
+ * Builds the profile of an hourly and monthly pattern. The two factors are independent, so every combination of hour
+ * and month is equally frequent.
+ */
 export function demandOver(pattern: PatternSpec | undefined): DemandOver {
   if (!pattern) return EVEN;
   const { hours, months } = pattern;

@@ -11,14 +11,17 @@ import type { Account } from "../../solvers/simulation/observers/account.js";
 import { latencyOf } from "../requests/latency.js";
 import type { DemandOver } from "./demandOver.js";
 
-/** What serves together. */
+/** The slots that share a service's load. */
 export interface Pool {
   readonly slots: number;
-  /** Slots that are lost with a node. */
+  /** The slots that are lost with one node. */
   readonly lostAtOnce: number;
 }
 
-/** How long a pool is enough for a demand that grows by the same share each year, with all nodes and with one lost. */
+/**
+ * Creates an account of how long a pool suffices for demand that grows at a constant yearly rate, with all nodes and
+ * with one lost.
+ */
 export function enoughNodes(
   growth: number,
   { demand, capacityPerNode }: LoadSpec,
@@ -38,20 +41,20 @@ export function enoughNodes(
 }
 
 /**
- * The p99 latency, in seconds, of a steady M/M/c queue before so many servers alike, each of which answers `capacityPerNode` and works
- * on a request for `takes` seconds; +Infinity where the queue only grows.
+ * Returns the p99 latency in seconds of a steady-state M/M/c queue of identical servers, each with a throughput of
+ * `capacityPerNode` and a service time of `takes` seconds; +Infinity if the queue is unstable.
  */
 export function steadyP99(servers: number, takes: number, { demand, capacityPerNode }: LoadSpec): number {
   if (servers * capacityPerNode <= demand) return Number.POSITIVE_INFINITY;
   const lane = { reached: 1, servers, speed: 1, delay: 0 };
   const stretch = { from: 0, to: 1, offered: demand, served: demand, failed: 0, backlog: [0, 0] as const, lane };
-  // Of several that share a node none may have as much as one request at a time.
+  // A pod that shares a node could otherwise get less than one request at a time.
   const concurrency = Math.max(1, atATime(capacityPerNode, takes));
   const server = { rate: demand, perNode: capacityPerNode, concurrency, patience: Number.POSITIVE_INFINITY };
   return latencyOf([stretch], server)?.p99 ?? Number.POSITIVE_INFINITY;
 }
 
-/** Of the requests to the same queue the share that takes longer than `within` seconds. */
+/** Returns the share of requests to an M/M/c queue that take longer than `within` seconds. */
 function shareLater(servers: number, takes: number, { demand, capacityPerNode }: LoadSpec, within: number): number {
   const capacity = servers * capacityPerNode;
   if (capacity <= demand) return 1;
@@ -59,15 +62,16 @@ function shareLater(servers: number, takes: number, { demand, capacityPerNode }:
   return sojourn(places, capacity / places, demand).tail(within);
 }
 
-/** Seconds in which requests take longer than asked, or none is answered. */
+/** The column for the seconds in which requests exceed the latency limit or are not answered. */
 const SLOW = 0;
 
-/** Of 100 requests one may take longer. */
+/** A p99 limit allows one request in 100 to take longer. */
 const MAY_BE_LATE = 0.01;
 
 /**
- * What losing nodes does to requests that queue for them: failures last long beside a request, so that each number of nodes, and each
- * hour, has its steady queue. What is sent to a node that is gone and not yet missed is not answered.
+ * Creates an account of how lost nodes affect request latency. Failures last far longer than requests, so each node
+ * count and each hour has its own steady-state queue. Requests sent to a node whose failure is undetected are not
+ * answered.
  * @param load its capacity is that of one slot.
  */
 export function latencyByNodes(
@@ -80,13 +84,13 @@ export function latencyByNodes(
   const [reaches, placed] = ["reached", "slotsServed"].map((name) => model.levels.indexOf(name)) as [number, number];
   const { p99 } = spec;
   const known = new Map<number, number>();
-  /** The share of the time in which more than one request of 100 takes longer than asked, by the levels of a moment. */
+  /** Returns the share of time in which the p99 latency exceeds the limit, given the current reward variables. */
   const slow = (levels: Float64Array): number => {
     const reached = levels[reaches]!;
     if (p99 === undefined) return 0;
     if (reached === 0) return 1;
     const nodes = Math.round(levels[placed]! * slots);
-    // Shares are at most one: each pair has a number of its own.
+    // `reached` is at most 1, so each pair has a unique key.
     const key = 2 * nodes + reached;
     const found = known.get(key) ?? demand.above(mostFor(p99, nodes, reached, spec, load));
     known.set(key, found);
@@ -121,8 +125,8 @@ export function latencyByNodes(
 const HALVINGS = 40;
 
 /**
- * The greatest share of the demand of which so many nodes answer 99 of 100 requests as soon as is asked, where only a share `reached` of
- * them finds such a node; by halving, and 0 where there is none.
+ * Finds by bisection the largest share of the demand at which these nodes meet the p99 limit, if only the share
+ * `reached` of requests reaches them; 0 if there is none.
  */
 function mostFor(p99: number, nodes: number, reached: number, { takes }: RequestsSpec, load: LoadSpec): number {
   const suits = (share: number) => {

@@ -11,22 +11,25 @@ import type { Scenario } from "../../scenario/scenario.js";
 import type { Account, Sums } from "../../solvers/simulation/observers/account.js";
 import { shareOfWeek } from "../history/serviceClock.js";
 
-/** Where the week of a simulation begins: on Monday, when those who repair come to work. */
+/** The offset at which a simulation's week starts: Monday, when the repair crews start work. */
 const BEGINS = START_OF_WORKDAY * 3600;
 
-/** Seconds of service hours up to a moment, of the week before the first one on: what lies between two moments is the difference. */
+/**
+ * Returns the cumulative seconds of service hours up to a moment, counted from the week before the first. Subtract two
+ * values to get those of an interval.
+ */
 export function servedUntil({ hours, days }: ServiceHours, time: number): number {
   const length = lengthOf(hours);
   const week = Math.floor(time / WEEK);
   let seconds = week * days * length;
-  // Hours past midnight may reach from one week into the next.
+  // Hours past midnight may extend from one week into the next.
   for (const before of [week - 1, week])
     for (let day = 0; day < days; day++)
       seconds += Math.min(length, Math.max(0, time - before * WEEK - day * DAY - hours.from));
   return seconds;
 }
 
-/** How much of the downtime falls into service hours, where the hour matters to those who repair. */
+/** Creates an account of the downtime within service hours, for models in which repairs depend on the hour. */
 export function downInHours(asked: ServiceHours): Account {
   let row: Float64Array = new Float64Array(0);
   let [at, start, end] = [0, 0, 0];
@@ -52,12 +55,12 @@ export function downInHours(asked: ServiceHours): Account {
 }
 
 /**
- * The same where it does not: failures come, and repairs end, at any hour alike, so that each hour is down for the same share. It follows
- * from the downtime of all hours, however that was found.
+ * Derives the metrics within service hours from the overall unavailability, for models in which failures and repairs
+ * are independent of the hour, so that every hour has the same unavailability.
  */
 export function atAnyHour(asked: ServiceHours, down: Estimate): Readonly<Record<string, Estimate>> {
   return { availabilityInHours: complement(down), downtimeInHours: times(down, YEAR * shareOfWeek(asked)) };
 }
 
-/** Does it matter to somebody who repairs what hour it is? */
+/** Checks whether repairs are limited to working hours. */
 export const goesByHours = ({ spec }: Pick<Scenario, "spec">): boolean => spec.workingHours !== undefined;

@@ -7,7 +7,7 @@ import { clopperPearson } from "../../kernel/statistics/shares/clopperPearson.js
 import { compensatedSum } from "../../kernel/statistics/sum.js";
 import type { Sums } from "../../solvers/simulation/observers/account.js";
 
-/** Counts what goes wrong in a replication, and the whole years of its long run in which something does. */
+/** Counts the violations in a replication, and the whole steady-state years that have any. */
 export class Violations {
   count = 0;
   years = 0;
@@ -15,7 +15,7 @@ export class Violations {
 
   constructor(private readonly whole: number) {}
 
-  /** So many more, one after another, from one moment to another; seconds since the long run began. */
+  /** Adds `count` consecutive violations between two times, in seconds since the end of the warm-up. */
   add(count: number, from: number, to = from): void {
     this.count += count;
     const first = Math.max(this.last + 1, Math.floor(from / YEAR));
@@ -26,12 +26,14 @@ export class Violations {
   }
 }
 
-/** How many a year, from counts by replication. */
+/** Estimates the violations per year from their counts per replication. */
 export function perYear(counts: Float64Array, { horizon, level }: Sums): Interval {
   return times(estimateEventRate(counts, horizon, level), YEAR);
 }
 
-/** The probability of a year without any; where no whole year was seen, as if they came one by one. */
+/**
+ * Estimates the probability of a year without violations. If no whole year was observed, it assumes a Poisson process.
+ */
 export function yearWithout(counts: Float64Array, violated: Float64Array, sums: Sums): Interval {
   const years = counts.length * Math.floor(sums.horizon / YEAR);
   if (years > 0) return clopperPearson(years - compensatedSum(violated), years, sums.level);

@@ -7,22 +7,22 @@ import { interruptionRate } from "../../../solvers/markov/steadyState/interrupti
 import { type Checkpoints, savedPerRun } from "./checkpoints.js";
 import { bestOf, planOf } from "./savedWork.js";
 
-/** How much of a job an interruption undoes; undefined where there is no job. */
+/** Returns the distribution of the work that an interruption undoes; undefined if there is no job. */
 export function checkpointAge(spec: CheckpointsSpec | undefined, model: Model): Age | undefined {
   if (!spec) return undefined;
   const between = 1 / interruptionRate(model);
   return ageAtInterruption(planOf(spec, between), between);
 }
 
-/** How a job saves its work, the best interval worked out where none is given. */
+/** Returns a job's checkpoint schedule on a model, computing the optimal interval if none is given. */
 export const checkpointsOf = (spec: CheckpointsSpec, model: Model): Checkpoints =>
   planOf(spec, 1 / interruptionRate(model));
 
 /**
- * How long a job has run since the newest checkpoint that counts, when an interruption at random comes, M apart. With segments of
- * c = τ + s, of which each counts after a further lag l, a run of T has lost T − kc, k = ⌊(T − l)/c⌋, or all of T up to l. So
- * P(lost > a) = e^(−a/M) for a < l, (e^(−a/M) − e^(−(c+l)/M)) / (1 − e^(−c/M)) up to c + l, and the mean is M − c·e^(−l/M) / (e^(c/M) − 1).
- * Where nothing interrupts the job, each age is alike.
+ * Returns the distribution of the time since the newest valid checkpoint at a Poisson interruption with mean spacing M.
+ * With segments of c = τ + s, each valid after a further lag l, a run of T has lost T − kc, k = ⌊(T − l)/c⌋, or all of
+ * T up to l. So P(lost > a) = e^(−a/M) for a < l, (e^(−a/M) − e^(−(c+l)/M)) / (1 − e^(−c/M)) up to c + l, and the mean
+ * is M − c·e^(−l/M) / (e^(c/M) − 1). If nothing interrupts the job, the age is uniform.
  */
 export function ageAtInterruption({ every, stall, lag }: Checkpoints, between: number): Age {
   const segment = every + stall;
@@ -45,14 +45,14 @@ export function ageAtInterruption({ every, stall, lag }: Checkpoints, between: n
   };
 }
 
-/** Intervals on the curve: from the best one as many up as down, each so many times the one before (the fourth root of 2). */
+/** The curve has this many intervals on each side of the best one, spaced by `STEP_FACTOR`, the fourth root of 2. */
 const REACH = 20;
 const FACTOR = 1.189207115002721;
 const SHORTEST = 1 / 32;
 
 /**
- * The share of a job's running time that is kept as work, by the work from one checkpoint to the next, for interruptions at random;
- * null where nothing interrupts it or checkpoints cost nothing.
+ * Builds the curve of the share of running time kept as work against the checkpoint interval, under Poisson
+ * interruptions. Returns null if nothing interrupts the job or checkpoints are free.
  */
 export function checkpointCurve(spec: CheckpointsSpec | undefined, model: Model): CheckpointCurve | null {
   if (!spec) return null;

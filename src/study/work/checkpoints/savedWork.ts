@@ -10,18 +10,21 @@ import { interruptionRate } from "../../../solvers/markov/steadyState/interrupti
 import type { Account, Sums } from "../../../solvers/simulation/observers/account.js";
 import { type Checkpoints, checkpointsIn, daly, optimum, savedPerRun, workIn, young } from "./checkpoints.js";
 
-/** Seconds: the job runs, stands still for checkpoints that count, does what an interruption undoes; and interruptions. */
+/**
+ * The account's columns: seconds running, pausing for valid checkpoints, and doing work that is lost; and the number of
+ * interruptions.
+ */
 const RUNNING = 0;
 const WRITING = 1;
 const LOST = 2;
 const INTERRUPTIONS = 3;
-/** Of the seconds that the job runs and that are not lost: what a slow node cost all others. */
+/** The column for the running time, not otherwise lost, that slow nodes cost the job. */
 const SLOW = 4;
 
 /**
- * The work that a job saves between interruptions. While it runs, checkpoints change nothing that matters to a node: how many there
- * were follows from how long it ran, so that years of them cost no activity. Time is one of four: work that lasts, checkpoints,
- * work that is lost (with checkpoints that were not finished), and standing still.
+ * Creates an account of the work that a job saves between interruptions. Checkpoints do not affect the nodes, so their
+ * number is computed from the running time and they need no activities. All time is useful work, checkpoints, lost work
+ * (including unfinished checkpoints), or downtime.
  */
 export function savedWork(spec: CheckpointsSpec, model: Model): Account {
   const between = 1 / interruptionRate(model);
@@ -32,9 +35,12 @@ export function savedWork(spec: CheckpointsSpec, model: Model): Account {
   let end = 0;
   let since = 0;
   let runs = true;
-  /** Seconds that the job has hung at last: no work, so no checkpoint begins, but what was being written is completed. */
+  /** The seconds for which the job has been hanging. No new checkpoint starts, but one being written completes. */
   let hung = 0;
-  /** Seconds lost to slow nodes since the last checkpoint: with the work, if that is lost. */
+  /**
+   * The seconds lost to slow nodes since the last checkpoint. They count as lost work instead if the job is
+   * interrupted.
+   */
   let slowSince = 0;
   const speed = model.levels.indexOf("jobSpeed");
   const within = (time: number) => Math.min(end, Math.max(start, time));
@@ -96,7 +102,7 @@ export function savedWork(spec: CheckpointsSpec, model: Model): Account {
   };
 }
 
-/** Where the job is as likely to run on from any moment: the renewal formula, for interruptions so many a second. */
+/** Computes a job's metrics by the renewal-reward formula, for memoryless interruptions at `outages` per second. */
 function renewed(
   { work }: CheckpointsSpec,
   plan: Checkpoints,
@@ -112,14 +118,16 @@ function renewed(
   };
 }
 
-/** The interval asked for, or the best one; where nothing interrupts the job by itself, a day. */
+/**
+ * Resolves a checkpoint schedule: the interval given, or the optimal one, which is a day if nothing interrupts the job.
+ */
 export function planOf({ every, stall, lag, work = DAY }: CheckpointsSpec, between: number): Checkpoints {
   if (every === "never") return { every: work, stall: 0, lag: 0 };
   if (every !== "optimal") return { every, stall, lag };
   return between === Number.POSITIVE_INFINITY ? { every: DAY, stall, lag } : bestOf(stall, lag, between);
 }
 
-/** No checkpoint begins before the last one is complete. */
+/** Builds the optimal checkpoint schedule. No checkpoint starts before the previous one is complete. */
 export const bestOf = (stall: number, lag: number, between: number): Checkpoints => ({
   every: Math.max(stall > 0 ? optimum(stall, between) : 0, lag),
   stall,
@@ -134,7 +142,7 @@ function effective(sums: Sums): Interval {
   return complement(share(without, sums));
 }
 
-/** How long a job of so much work takes. */
+/** Creates the estimator of how long a job with this much work takes. */
 function took(work: number) {
   return (sums: Sums): Interval => {
     const { mean, low, high, level } = effective(sums);
@@ -142,14 +150,14 @@ function took(work: number) {
   };
 }
 
-/** The share of the time that slow nodes cost all others. */
+/** Estimates the share of time that slow nodes cost the job. */
 const waited = (sums: Sums): Interval =>
   share(
     sums.column(SLOW).map((x) => Math.max(0, x)),
     sums,
   );
 
-/** Where the time goes. */
+/** The metrics that break down a job's time. */
 const spent: Account["figures"] = {
   effectiveTime: effective,
   checkpointTime: (sums) => share(sums.column(WRITING), sums),
@@ -160,7 +168,10 @@ const spent: Account["figures"] = {
   lostPerInterruption: (sums) => ratioInterval(sums.column(LOST), sums.column(INTERRUPTIONS), sums.level),
 };
 
-/** The interval beside those that would be best for interruptions at random, and how much of what that one saves this one does. */
+/**
+ * Compares the interval with the optimal, Young and Daly intervals for Poisson interruptions, and gives its saved work
+ * relative to the optimum.
+ */
 function compared(plan: Checkpoints, { every, stall, lag }: CheckpointsSpec, between: number): Account["figures"] {
   const best = bestOf(stall, lag, between);
   const intervals = {
