@@ -9,8 +9,8 @@ import { workersOf } from "./candidates/sizes.js";
 import { type Asked, readQuestion } from "./question.js";
 
 /**
- * Gives a training job without a price of downtime the one that is known: while it makes no progress, its nodes are paid for and idle.
- * Any other question is returned as it is.
+ * Gives a training job that has no downtime cost a default one: the price of its nodes, which sit idle while it makes
+ * no progress. Any other request is returned unchanged.
  */
 export function priceIdleNodes(asked: Asked): Asked | InvalidInput {
   const { base, question } = asked;

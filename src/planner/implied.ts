@@ -5,18 +5,19 @@ import { block, type Document } from "./document.js";
 
 const list = (value: unknown): readonly Document[] => (Array.isArray(value) ? value.map(block) : []);
 
-/** What a question for a plan need not say, and a scenario has to. */
+/** Infers the fields that a scenario requires but a plan request may omit. */
 export const implied = (document: Document): Overrides => ({ ...nodesImplied(document), ...lossesImplied(document) });
 
-/** Who asks how soon the service is back after a deletion, or how old its data is then, means that there are deletions. */
+/** An RTO or RPO for corruption implies that corruption is modeled. */
 function lossesImplied({ objectives, needs, corruption }: Document): Overrides {
   const asked = [objectives, block(needs).objectives].map(block).flatMap(({ rto, rpo }) => [rto, rpo]);
   return corruption === undefined && asked.some((times) => "corruption" in block(times)) ? { corruption: "{}" } : {};
 }
 
 /**
- * Fields that a plan looks for by itself: how many nodes there are, two at least where they have a network; and how many stand at each
- * site, all at the first unless told. Empty where one design is asked about, or a stack.
+ * Returns placeholders for the node counts, which the planner chooses itself: the total (at least two if there is a
+ * network) and the count per site (by default all at the first). Empty if the document names an architecture, node
+ * classes or a stack.
  */
 function nodesImplied(document: Document): Overrides {
   const { sites, nodes, nodeClasses, architecture, stack } = document;
@@ -32,14 +33,17 @@ function nodesImplied(document: Document): Overrides {
   return { ...known, ...Object.fromEntries(places.map((_, i) => [`sites.${i}.nodes`, i === 0 ? `${all}` : "0"])) };
 }
 
-/** Sections that mean nothing to one node. */
+/** Sections that require more than one node. */
 const BETWEEN_NODES = ["network", "quorum", "fencing"];
 
-/** Copying the data back takes its size over the rate; undefined when either is not said. */
+/** Returns the restore time in seconds: data size divided by restore rate. Undefined if either is missing. */
 export const restoreSeconds = ({ data }: Needs): number | undefined =>
   data?.size !== undefined && data.restoreRate ? data.size / data.restoreRate : undefined;
 
-/** So long it takes after a deletion and after the loss of the storage too, unless these have a time of their own. */
+/**
+ * Applies the restore time computed from the data size to corruption and to storage loss, unless they specify their
+ * own.
+ */
 export function restoresImplied({ needs = {}, assumptions }: Scenario): Overrides {
   const seconds = restoreSeconds(needs);
   const assumed = assumptions.filter(({ what }) => what === "corruption.restore" || what === "storage.restore");

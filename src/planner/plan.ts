@@ -45,10 +45,11 @@ import { bettered, settingsOpen } from "./settings/bettered.js";
 import { listNotCovered } from "./uncovered/notCovered.js";
 
 /**
- * Recommends what to buy for a scenario's needs: the candidate of least total cost (infrastructure, and downtime and
- * lost data where these have a price) that meets every objective and the budget; why, why the others lost, and what
- * would change the advice. Nothing feasible: the obstacle, and what has to give. Or every problem of the text.
- * @param progress told how many candidates have been judged.
+ * Recommends what to buy for a scenario's `needs:`: the candidate with the lowest total cost (infrastructure, plus
+ * downtime and data loss where they are priced) that meets every objective and the budget. The result explains why it
+ * won, why the others lost, and what would change the recommendation. If nothing is feasible, it names the obstacle and
+ * the requirements to relax. Returns all problems instead if the input is invalid.
+ * @param progress receives the number of candidates assessed so far.
  */
 export function plan(question: Question, progress: Progress = () => {}): PlanResult | InvalidInput {
   const choice = chooseAdvice(question, progress);
@@ -130,22 +131,22 @@ interface Choice {
   readonly asked: Asked;
   readonly terms: Terms;
   readonly today: Today | null;
-  /** Every candidate that was considered, and the designs that were not. */
+  /** Every candidate that was considered; `rejected` lists the designs that were not. */
   readonly all: readonly Candidate[];
   readonly unfit: readonly Unfit[];
   readonly search: Search | null;
-  /** The candidates that were evaluated closely, and the number left out for their price alone. */
+  /** The candidates that were evaluated in full; `prunedCount` more were skipped on price alone. */
   readonly bought: Market;
   readonly dearer: number;
-  /** The verdicts on them with their settings unchanged, cheapest in total first. */
+  /** Assessments of the evaluated candidates without tuning, lowest total cost first. */
   readonly asTheyAre: readonly Judgement[];
   /** Null if nothing meets the requirements. */
   readonly chosen: Judgement | null;
 }
 
 /**
- * Chooses what to recommend. The choice is repeated with more sizes while these could be better, and with simulated figures while a
- * simulation contradicts the approximate solution on which it rests.
+ * Chooses the candidate to recommend. The choice is repeated with more cluster sizes while these could be better, and
+ * with simulated metrics whenever a simulation contradicts the approximate Markov solution behind it.
  */
 export function chooseAdvice(question: Question, progress: Progress = () => {}): Choice | InvalidInput {
   const read = readQuestion(question);
@@ -162,7 +163,7 @@ export function chooseAdvice(question: Question, progress: Progress = () => {}):
   if (today && "problem" in today) return { problems: [today.problem] };
   const { candidates: found, unfit } = candidatesFor(asked);
   const gaugeAt = remembered((level: number | undefined) => newGauge(level));
-  // The best for a budget, and the least change, may be any of the dearer ones.
+  // The best option for a budget, or the smallest change, may be any of the more expensive candidates.
   const isAllWanted = today !== null || terms.objectives.budget !== undefined || asked.needs.thorough;
   const first = today ? withToday(found, today) : found;
   let raced = shortlist(first, terms, progress, today ? nearestTo(today, first) : []);
@@ -194,8 +195,9 @@ export function chooseAdvice(question: Question, progress: Progress = () => {}):
 }
 
 /**
- * @param ofModel whether to look for what the cluster itself would have to be like for other advice.
- * @param looking told before each part of that.
+ * Builds the recommendation with its reasons, bill of materials and break-even points.
+ * @param variesModel whether to search for break-even points in the model's parameters too.
+ * @param onProgress called before each kind of break-even search.
  */
 function recommendationOf(
   asked: Asked,
@@ -236,8 +238,8 @@ function recommendationOf(
 }
 
 /**
- * Where nothing will do, and the budget kept most out of the race: the
- * cheapest that does all else, so that it can be told what that takes.
+ * For an infeasible plan whose budget kept most candidates out of the race, finds the cheapest one that meets all other
+ * requirements, so that the plan can report the budget needed.
  */
 function beyondBudget(market: Market, all: readonly Candidate[], terms: Terms): Judgement[] {
   if (!market.isShortlist || terms.objectives.budget === undefined) return [];
@@ -249,7 +251,7 @@ function beyondBudget(market: Market, all: readonly Candidate[], terms: Terms): 
     : [];
 }
 
-/** What the candidates are held to. */
+/** Extracts the objectives and prices against which candidates are assessed. */
 export function termsOf(asked: Asked): Terms {
   const { base, needs } = asked;
   return {
@@ -261,8 +263,8 @@ export function termsOf(asked: Asked): Terms {
 }
 
 /**
- * Everything judged, cheapest in total first; what costs more for sure than the first that will do gets a short look, but for the
- * same cluster under another contract.
+ * Assesses every candidate, lowest total cost first. One that is significantly more expensive than the first feasible
+ * candidate gets only a quick assessment, unless it is the same cluster under another repair contract.
  */
 function judgeAll(market: Market, terms: Terms, progress: Progress): Judgement[] {
   let bound = Number.POSITIVE_INFINITY;
@@ -278,7 +280,7 @@ function judgeAll(market: Market, terms: Terms, progress: Progress): Judgement[]
   });
 }
 
-/** Cheapest in total first. */
+/** Sorts assessments by total cost, lowest first. */
 function inOrder(market: Market, terms: Terms, judged: readonly Judgement[]): Judgement[] {
   const total = ({ candidate }: Judgement) => estimateTotal(market, candidate, terms);
   return judged.toSorted((a, b) => total(a) - total(b));
@@ -287,7 +289,7 @@ function inOrder(market: Market, terms: Terms, judged: readonly Judgement[]): Ju
 const isSameCluster = (one: Candidate, other: Candidate | null): boolean =>
   one.architecture === other?.architecture && one.nodes === other.nodes && one.settings === other.settings;
 
-/** Ids for which nothing costs as little to have and is as little down, and one of these less; cheapest first. */
+/** Returns the ids of the candidates on the Pareto front of infrastructure cost and downtime, cheapest first. */
 function paretoOf({ candidates, gauge }: Market): string[] {
   const points = candidates.map((one) => ({
     id: one.id,

@@ -16,7 +16,7 @@ import { block, type Document } from "./document.js";
 import type { PlanEnvironment } from "./environment/exposure.js";
 import { implied, restoreSeconds, restoresImplied } from "./implied.js";
 
-/** What a plan is asked from: the text of a scenario with `needs:`, and what flags say on top. */
+/** The input of a plan: the text of a scenario with `needs:`, and overrides from flags. */
 export interface Question {
   readonly text: string;
   readonly fileName: string;
@@ -24,44 +24,46 @@ export interface Question {
   readonly overrides?: Overrides;
 }
 
-/** The question as understood: one scenario with its needs laid over, and what is bought for it. */
+/** A parsed plan request: the base scenario with its needs applied, and the workload that candidates must carry. */
 export interface Asked {
   readonly question: Question;
-  /** The scenario as it is written, flags laid over it: a candidate is this with some fields changed. */
+  /** The raw scenario with flags applied. A candidate is this document with some fields changed. */
   readonly document: Document;
-  /** What the file itself says. */
+  /** The raw scenario as in the file, without flags. */
   readonly written: Document;
-  /** The scenario as it stands, before a design is chosen. */
+  /** The validated scenario before a design is chosen. */
   readonly base: Scenario;
   readonly needs: Needs;
-  /** What is asked of the most demanding service over the years; undefined where nothing is said of its load. */
+  /** The demand curve of the most demanding service; undefined if no load is specified. */
   readonly demand: DemandCurve | undefined;
-  /** Services alike that have to run. */
+  /** The number of identical services to run. */
   readonly services: number;
-  /** Nodes that one of them takes at least. */
+  /** The minimum number of nodes per service. */
   readonly nodesPerService: number;
   readonly notes: readonly string[];
-  /** The price of downtime that stands in for a missing one; see `priceIdleNodes`. */
+  /** The downtime cost assumed in place of a missing one; see `withIdleNodesAsDowntimeCost`. */
   readonly idlePrice?: Assumption;
-  /** Set where outages from outside the cluster are added to its figures in closed form; see `assumeEnvironment`. */
+  /**
+   * Set if outages from outside the cluster are added to its metrics in closed form; see `chooseExternalOutageSources`.
+   */
   readonly environment?: PlanEnvironment;
-  /** Scenarios read so far, by their text: without a constraint most candidates are those there were with it. */
+  /** Parsed scenarios by their text. Dropping a constraint regenerates mostly the same candidates. */
   readonly known: Map<string, ReturnType<typeof readScenario>>;
-  /** Where in the text something about it is wrong after all. */
+  /** Locates a finding in the source text. */
   readonly problemAt: (finding: Finding) => Problem;
 }
 
-/** Fields a flag gives in the scenario that stand among the needs as well: the flag wins there too. */
+/** Fields that exist both in a scenario and under `needs:`. A flag overrides the latter too. */
 const ALSO_NEEDS = ["objectives.", "downtimeCost", "horizon"];
 
-/** The load belongs to what has to run, and not to a design of so many nodes. */
+/** In a plan, load flags describe the service under `needs:`, not a design of a fixed size. */
 const OF_A_SERVICE: Readonly<Record<string, string>> = {
   "service.demand": "needs.services.0.demand",
   "service.capacityPerNode": "needs.services.0.capacityPerNode",
   "service.minimum": "needs.services.0.minimum",
 };
 
-/** Reads the question, or finds every problem of its text. */
+/** Parses a plan request, or returns all problems in its text. */
 export function readQuestion(question: Question): Asked | InvalidInput {
   const { text, fileName } = question;
   const flags = flagsOf(question);
@@ -99,8 +101,9 @@ export function readQuestion(question: Question): Asked | InvalidInput {
 }
 
 /**
- * The asked scenario with other fields, undefined for none, its needs laid over; or why that cannot be. What a plan may choose from is
- * left out: here it has chosen.
+ * Builds the request's scenario with some fields changed (undefined removes one) and its needs applied, or returns the
+ * problems. Price lists, sites and constraints are dropped from the needs, because the changes already reflect a choice
+ * among them.
  */
 export function scenarioWith(asked: Asked, changes: Document): Scenario | InvalidInput {
   const { fileName, catalogue } = asked.question;
@@ -110,7 +113,7 @@ export function scenarioWith(asked: Asked, changes: Document): Scenario | Invali
     sites: undefined,
     constraints: undefined,
   };
-  // The model of the cluster depends on the hours in which downtime counts, or costs more.
+  // The cluster model depends on the hours in which downtime counts or costs more.
   const { downtimeCost = asked.document.downtimeCost } = block(asked.document.needs);
   const { hours, days } = block(block(asked.document.needs).objectives);
   const inHours = (hours ?? days) !== undefined && {
@@ -127,12 +130,12 @@ export function scenarioWith(asked: Asked, changes: Document): Scenario | Invali
   const text = JSON.stringify(load ? { ...whole, service: { ...(whole.service as object), ...written(load) } } : whole);
   const read = asked.known.get(text) ?? readScenario(text, fileName, catalogue);
   asked.known.set(text, read);
-  // What is set says how often backups are made in place of the needs.
+  // A tuned backup schedule takes precedence over the one in the needs.
   const stated = changes.backup === undefined ? asked.needs : { ...asked.needs, backup: undefined };
   return "problems" in read ? read : withNeeds(read.scenario, stated);
 }
 
-/** The most nodes that a scenario may have. */
+/** The maximum number of nodes in a scenario. */
 export const MAX_NODES = 20_000;
 const MAX_SERVICES = 1_000_000;
 
@@ -149,21 +152,21 @@ export function checkSize({ services, nodesPerService, needs }: Asked): Finding 
   };
 }
 
-/** Services that have to run. If the needs do not count them and pods are services of their own, these are all the pods. */
+/** Counts the services to run. If the needs give no count and each pod is a service, that is the number of pods. */
 function countServices({ services = [{}] }: Needs, { spec: { pods } }: Scenario): number {
   const isUncounted = services.length === 1 && services[0]!.count === undefined;
   if (isUncounted && pods?.are === "services" && pods.count !== undefined) return pods.count;
   return services.reduce((sum, { count }) => sum + (count ?? 1), 0);
 }
 
-/** A load in the notation of the file. */
+/** Converts a load to the notation of a scenario file. */
 export const written = ({ demand, capacityPerNode, minimum }: LoadSpec): Document => ({
   demand: `${demand}/s`,
   capacityPerNode: `${capacityPerNode}/s`,
   ...(minimum < 1 && { minimum }),
 });
 
-/** What flags say, where a plan reads it. */
+/** Maps flag overrides to the paths at which a plan reads them. */
 function flagsOf({ overrides = {} }: Question): Overrides {
   const among = Object.entries(overrides).map(([field, value]) => {
     const isNeed = ALSO_NEEDS.some((prefix) => field.startsWith(prefix));
@@ -191,7 +194,7 @@ function withNeeds(scenario: Scenario, needs: Needs): Scenario {
   };
 }
 
-/** The scenario's defaults but for those in whose place the needs say something. */
+/** Returns the scenario's defaults, except those that the needs override. */
 function stillAssumed({ assumptions }: Scenario, needs: Needs): Scenario["assumptions"] {
   const said: Readonly<Record<string, unknown>> = {
     horizon: needs.horizon,
@@ -204,13 +207,16 @@ function stillAssumed({ assumptions }: Scenario, needs: Needs): Scenario["assump
   return assumptions.filter(({ what }) => said[what] === undefined);
 }
 
-/** What is asked of a service, over the years and at the end of the horizon. */
+/** The demand on a service over time, and its peak load within the horizon. */
 interface Demanded {
   readonly curve: DemandCurve;
   readonly load: LoadSpec;
 }
 
-/** The service that takes the most nodes: others alike are sized by it. What needs do not say, the scenario may. */
+/**
+ * Finds the service that needs the most nodes; all others are sized like it. Values missing from the needs come from
+ * the scenario.
+ */
 function hardest({ services = [{}], horizon = 0 }: Needs, stated: LoadSpec | undefined): Demanded | undefined {
   const loads = services.flatMap((service): Demanded[] => {
     const {
@@ -226,7 +232,7 @@ function hardest({ services = [{}], horizon = 0 }: Needs, stated: LoadSpec | und
   return loads.reduce<Demanded | undefined>((most, one) => (most && size(most) >= size(one) ? most : one), undefined);
 }
 
-/** Stateless only when every service is said to be; batch and training keep what they have computed. */
+/** Returns stateless only if every service is declared so. Batch and training jobs are stateful. */
 function stateOf({ services = [] }: Needs): Scenario["state"] | undefined {
   const kinds = services.flatMap(({ kind }) => kind ?? []);
   if (kinds.length < services.length || kinds.length === 0) return kinds.some(keepsData) ? "stateful" : undefined;

@@ -7,7 +7,7 @@ import { whatIsRestarted } from "./candidates/variants/restarts.js";
 import type { Varied } from "./candidates/variants/way.js";
 import { SETTINGS } from "./settings/settings.js";
 
-/** Everything that a plan varies, for the docs: what is bought, how one has it, and what is set on it. */
+/** Everything that a plan varies, as a table for the docs: what is bought, its design choices and its settings. */
 export const VARIED: readonly Varied[] = [
   {
     varies: "the design: one server, a pair, several that share the work, voters, two sites…",

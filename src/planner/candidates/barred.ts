@@ -8,12 +8,12 @@ import { mostSites } from "./variants/mostSites.js";
 import { MOST_PLACES, placesOf } from "./variants/places.js";
 import { platformsFor, writesEverywhere } from "./variants/platforms.js";
 
-/** Is it among the architectures that the question names, if it names any? */
+/** Whether the request allows an architecture. All are allowed if it names none. */
 export const isAskedFor = ({ needs, question }: Asked, architecture: string): boolean =>
   (question.overrides?.architecture ?? architecture) === architecture &&
   (needs.constraints?.architectures?.includes(architecture) ?? true);
 
-/** Why an architecture is not considered at all; undefined: it is. */
+/** Explains why an architecture is not considered at all. Returns undefined if it is considered. */
 export function barredBy(asked: Asked, architecture: Architecture): string | undefined {
   const { needs, base, question, services } = asked;
   const { name } = architecture;
@@ -40,13 +40,16 @@ export function barredBy(asked: Asked, architecture: Architecture): string | und
   return undefined;
 }
 
-/** Why an architecture would not do for the data of the service, though nothing else speaks against it; undefined: it does. */
+/**
+ * Explains why an otherwise acceptable architecture is excluded for a stateful service: every node would have to write
+ * the data. Returns undefined if that does not apply.
+ */
 export function tornBy(asked: Asked, architecture: Architecture): string | undefined {
   const { base, needs, question } = asked;
   const { name } = architecture;
   const isNamed = question.overrides?.architecture === name || needs.constraints?.architectures?.includes(name);
   if (base.state === "stateless" || !sharesOneService(architecture, base) || isNamed) return undefined;
-  // A job has its data to itself.
+  // A job does not share its data.
   if (doesOneJob(architecture)) return undefined;
   if (isPairOfSites(asked, architecture) || writesEverywhere(asked, architecture)) return undefined;
   const isSaid = base.assumptions.every(({ what }) => what !== "state");
@@ -64,15 +67,15 @@ function isLimitedToPair(asked: Asked): boolean {
 
 const NO_STANDBY = "a training job runs on all its nodes at once: there is nothing that a standby could take over";
 
-/** Is the one service a training job? */
+/** Whether the workload is a training job. */
 const isTraining = ({ needs: { services = [] } }: Asked): boolean => services.some(({ kind }) => kind === "training");
 
-/** A server and its standby. */
+/** The traits of an active-passive pair. */
 const PAIR: Traits = { strategy: "ha", failsOver: true };
 
 /**
- * Is it a design between sites for a service that keeps data, of which one server writes? Then there is one at each site. Only worth a
- * look where no pair may stand in two sites and fail over by itself.
+ * Whether a design has one server at each of two sites, for a stateful service with a single writer. This is considered
+ * only if an ordinary pair may not span two sites with automatic failover.
  */
 export const isPairOfSites = (asked: Asked, design: Traits): boolean =>
   design.secondSite !== undefined &&
@@ -80,7 +83,7 @@ export const isPairOfSites = (asked: Asked, design: Traits): boolean =>
   asked.nodesPerService === 1 &&
   mostSites(asked, PAIR).most === 1;
 
-/** What the needs leave out of an architecture that is considered otherwise. */
+/** Lists the design choices that the needs rule out for an architecture that is otherwise considered. */
 export function leftOut(asked: Asked, architecture: Architecture): string[] {
   if (architecture.defaultNodes === 1) return [];
   const { most, why } = mostSites(asked, architecture);

@@ -37,44 +37,49 @@ import { platforms } from "./variants/platforms.js";
 import { restarts } from "./variants/restarts.js";
 import { AS_IT_IS, both, crossed, type Way } from "./variants/way.js";
 
-/** One thing that could be bought: a design, with a repair contract, as many times as the services take. */
+/**
+ * One purchase that a plan could recommend: a design with a repair contract, in as many copies as the services require.
+ */
 export interface Candidate extends CandidateName {
   readonly strategy: Architecture["strategy"];
-  /** One copy of it. */
+  /** The scenario of one copy. */
   readonly scenario: Scenario;
-  /** The fields in which that differs from the scenario that was asked. */
+  /** The fields in which `scenario` differs from the request. */
   readonly changes: Document;
   readonly design: Design;
-  /** Money a year for all copies, whether anything fails or not. */
+  /** Annual infrastructure cost of all copies. */
   readonly infrastructure: number;
   readonly askedBy: Purchase["askedBy"];
-  /** Seconds that each write waits for another place and back. */
+  /** The round trip to another failure domain that each write waits for, in seconds. */
   readonly roundTrip: number;
-  /** Null where nothing is said of the demand. */
+  /** Null if no demand is specified. */
   readonly underLoad: UnderLoad | null;
   readonly safeguards: Safeguards;
-  /** The same as one would have it anyway, and what was set on it; absent: nothing was. */
+  /** The candidate before `tuning` was applied. Both are absent if it is not tuned. */
   readonly plain?: Candidate;
   readonly set?: Way;
-  /** The outages from outside its cluster; absent if the plan counts none. `scenario` and `design` are without them. */
+  /** The outages from outside its cluster; absent if the plan counts none. `scenario` and `design` exclude them. */
   readonly exposure?: Exposure;
   readonly practices?: readonly PracticeName[];
   /** True if the plan has spread its nodes over the zones or racks of the environment. */
   readonly isSpread?: boolean;
-  /** Once its practices are chosen, the same candidate before that. */
+  /** Once practices are chosen, the same candidate without them. */
   readonly cluster?: Candidate;
 }
 
-/** An architecture, or some ways to have it, that are not considered, and why. */
+/** An architecture, or some of its design choices, that a plan does not consider, with the reason. */
 export interface Unfit {
   readonly architecture: string;
   readonly why: string;
 }
 
-/** What nodes carry to the last digit may seem to take one more. */
+/** Tolerance, so that rounding error in a demand that exactly fills its nodes does not add a node. */
 const ROUNDING = 1e-9;
 
-/** Every purchase worth judging: registry × nodes × repair contract × the ways to have it, in the order of the registry. */
+/**
+ * Generates every candidate worth assessing (architecture × size × repair contract × design choices), in registry
+ * order.
+ */
 export function candidatesFor(asked: Asked): { readonly candidates: Candidate[]; readonly unfit: Unfit[] } {
   const candidates: Candidate[] = [];
   const unfit: Unfit[] = [];
@@ -96,7 +101,8 @@ export function candidatesFor(asked: Asked): { readonly candidates: Candidate[];
 }
 
 /**
- * Of designs that do not fit the nearest: one that only the data of the service is against, else one that was tried, else one asked for.
+ * Finds the rejected design that came closest: one excluded only for having multiple writers, else one that was tried,
+ * else one that the request allows.
  */
 export function nearestOf(asked: Asked, unfit: readonly Unfit[]): Unfit | undefined {
   const first = (is: (architecture: Architecture) => boolean) =>
@@ -109,9 +115,12 @@ export function nearestOf(asked: Asked, unfit: readonly Unfit[]): Unfit | undefi
   );
 }
 
-/** The design in every size, way and contract; or, in words, why one does not fit. */
+/**
+ * Builds an architecture's candidates for every size, design choice and contract. A string explains why one does not
+ * fit.
+ */
 function purchases(asked: Asked, architecture: Architecture, contracts: readonly Way[]): (Candidate | string)[] {
-  // Slower repairs take more spares.
+  // Slower repairs require more spares.
   const sized = contracts.flatMap((contract) => {
     const read = scenarioWith(asked, contract.changes);
     return sizesOf(asked, architecture, "problems" in read ? asked.base : read).map((size) => ({ ...size, contract }));
@@ -123,7 +132,10 @@ function purchases(asked: Asked, architecture: Architecture, contracts: readonly
   });
 }
 
-/** The same for one size, in so many places at least. */
+/**
+ * Builds an architecture's candidates of one size, spread over at least `domainCount` failure domains. A string
+ * explains why one does not fit.
+ */
 export function purchasesOf(
   asked: Asked,
   architecture: Architecture,
@@ -136,7 +148,7 @@ export function purchasesOf(
   return ways.flatMap((way) => contracts.map((contract) => candidateOf(asked, architecture, nodes, way, contract)));
 }
 
-/** The same purchase with something set on it; undefined where that cannot be. */
+/** Returns the candidate with changed settings; undefined if the result is invalid. */
 export function withWay(asked: Asked, plain: Candidate, set: Way): Candidate | undefined {
   const { architecture, nodes, settings: words, changes, roundTrip, repairContract } = plain;
   const way = both({ words, changes, roundTrip }, set);
@@ -146,7 +158,10 @@ export function withWay(asked: Asked, plain: Candidate, set: Way): Candidate | u
   return typeof found === "string" ? undefined : { ...found, plain, set };
 }
 
-/** The same purchase with other nodes, for a demand that takes `need` of them; null where that cannot be. */
+/**
+ * Returns the candidate with a different node count, for a demand that requires `need` serving nodes; null if that is
+ * not possible.
+ */
 export function resized(asked: Asked, candidate: Candidate, need: number, nodes: number): Candidate | null {
   const { plain, set } = candidate;
   if (plain && set) {
@@ -158,11 +173,11 @@ export function resized(asked: Asked, candidate: Candidate, need: number, nodes:
   const way = waysFor(less, architecture, nodes).find(({ words }) => words === candidate.settings);
   const contract = contractsFor(asked).find(({ words }) => words === candidate.repairContract);
   const found = way && contract ? candidateOf(less, architecture, nodes, way, contract) : "";
-  // Others of the size may have to carry more.
+  // Candidates of the same size may carry different demands, so the id includes the need.
   return typeof found === "string" ? null : { ...found, id: `${found.id}, ${need} serving` };
 }
 
-/** The question with as much demand as so many nodes just carry. */
+/** Returns the context with the demand that exactly fills `need` nodes. */
 function carrying(asked: Asked, need: number): Asked {
   const { capacityPerNode, minimum } = asked.base.spec.load!;
   const demand = ((1 - ROUNDING) * need * capacityPerNode) / minimum;
@@ -171,7 +186,10 @@ function carrying(asked: Asked, need: number): Asked {
   return { ...asked, needs: { ...asked.needs, services }, nodesPerService: need };
 }
 
-/** Contracts the needs allow, else the one the scenario states, else all that go with the price lists; null = its own repairs. */
+/**
+ * Lists the repair contracts to consider: those that the needs allow, else the scenario's, else all that match the
+ * price lists. A null label stands for the scenario's own repair times.
+ */
 export function contractsFor(asked: Asked): readonly Way[] {
   const names = asked.needs.constraints?.repairContracts ?? usualContracts(asked);
   return names.length === 0 ? [AS_IT_IS] : names.map((name) => contractNamed(asked, name));
@@ -186,7 +204,7 @@ function usualContracts({ needs, base: { contract, assumptions, prices }, questi
   );
 }
 
-/** A repair contract, with the prices of what it repairs. */
+/** Returns the design choice for a repair contract, together with its price list. */
 export function contractNamed(asked: Asked, name: string): Way {
   const { needs, base, document, question } = asked;
   const list = listOf(question.catalogue, name) ?? base.prices.name;
@@ -196,7 +214,7 @@ export function contractNamed(asked: Asked, name: string): Way {
   return { words: name, changes: { repairContract: name, ...(prices !== document.prices && { prices }) } };
 }
 
-/** The price lists to choose from where repairs are the scenario's own, so that no contract brings its list along. */
+/** Lists the price lists to choose from if the scenario has its own repair times, so that no contract selects one. */
 function priceLists({ needs, base, document }: Asked): readonly Way[] {
   if (!needs.prices || base.contract || needs.constraints?.repairContracts) return [AS_IT_IS];
   return needs.prices.map((list, i, all) => ({
@@ -205,14 +223,20 @@ function priceLists({ needs, base, document }: Asked): readonly Way[] {
   }));
 }
 
-/** A price list as the scenario has it, or by its name, in the scenario's currency. */
+/**
+ * Returns the scenario's own price list if it has this name, or else a reference to the named list in the scenario's
+ * currency.
+ */
 function pricesNamed(list: string, base: Scenario, { prices }: Document): unknown {
   if (list === base.prices.name) return prices;
   const { exchange } = typeof prices === "object" ? (prices as { exchange?: unknown }) : {};
   return exchange === undefined ? list : { like: list, exchange };
 }
 
-/** Where nodes stand, how data gets to those that take over, who decides, and what is restarted where it is; how a job saves its work. */
+/**
+ * Lists all combinations of placement, replication, arbitration, in-place restart, platform and prices; for a job, of
+ * checkpoint intervals and prices.
+ */
 function waysFor(asked: Asked, architecture: Architecture, nodes: number, least = 0): Way[] {
   if (doesOneJob(architecture)) {
     const spares = nodes - workersOf(asked.base);
@@ -234,7 +258,7 @@ function waysFor(asked: Asked, architecture: Architecture, nodes: number, least 
   return crossed(nodes === 1 ? ways : crossed(ways, platforms(asked, architecture)), priceLists(asked));
 }
 
-/** The spares that a design with any number of them has by default. */
+/** The default number of spares in a design that can have any number. */
 const DEFAULT_SPARES = 2;
 
 /** Puts all services on one cluster: as pods on its hosts, or on a node each, with the remaining nodes as spares. */
@@ -304,7 +328,9 @@ function periodsIn(document: Document): Candidate["askedBy"] {
   return { budget: periodOf(budget), downtimeCost: periodOf(block(downtimeCost).flat ?? downtimeCost) };
 }
 
-/** What a design is for, as it stands here: servers that are all needed are not there for one another. */
+/**
+ * Returns the strategy that a design has at this size. If all nodes are needed for the load, there is no redundancy.
+ */
 function strategyOf(
   { strategy, sharesLoad }: Architecture,
   scenario: Scenario,
@@ -315,18 +341,18 @@ function strategyOf(
   return outlivesPlaces(scenario) ? "ha+dr" : strategy;
 }
 
-/** A write waits for a synchronous copy, and where a majority has to agree for the nearest other place. */
+/** A write waits for a synchronous replica or, in a quorum, for the nearest other failure domain. */
 function roundTripOf({ base }: Asked, { majorityDecides }: Architecture, scenario: Scenario): number {
   const { replication } = majorityDecides && outlivesPlaces(scenario) ? base.spec : scenario.spec;
   return replication?.roundTrip ?? 0;
 }
 
-/** Does it stand in two places or more that are facilities of their own? */
+/** Whether the nodes are in two or more separate facilities (sites, zones or regions). */
 function outlivesPlaces({ spec: { sites = [] } }: Scenario): boolean {
   return sitesWithNodes(sites).filter(({ kind }) => FAR.includes(kind)).length > 1;
 }
 
-/** Where nothing says how much work there is, one node can do it. */
+/** If the scenario specifies no workload, assumes the minimum number of serving nodes. */
 function withOneServing(scenario: Scenario, { nodesPerService }: Asked): Scenario {
   const { spec } = scenario;
   return spec.need !== undefined || spec.load || spec.checkpoints

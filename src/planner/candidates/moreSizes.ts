@@ -12,11 +12,12 @@ import { type Candidate, contractsFor, purchasesOf } from "./candidates.js";
 import { afterALoss, isWorth } from "./sizes.js";
 
 /**
- * Finds the sizes that are still worth evaluating. For each design and repair contract it looks beside the best size so far: upward while
- * another node could save more than it costs, or could meet a missed objective, and downward into a gap between sampled sizes. Gaps are
- * bisected, and beyond the largest size the number of spares is doubled. Empty when the search is complete.
- * @param considered every candidate so far, judged or not.
- * @param judged cheapest in total first.
+ * Finds the sizes that are still worth evaluating. For each design and repair contract it searches around the best size
+ * so far: upward while another node could save more than it costs or could meet a missed objective, and downward into a
+ * gap between sampled sizes. Gaps are bisected, and beyond the largest size the number of spares is doubled. Returns an
+ * empty list when the search is complete.
+ * @param considered every candidate so far, assessed or not.
+ * @param assessed the assessments, lowest total cost first.
  */
 export function findMoreSizes(
   asked: Asked,
@@ -43,7 +44,7 @@ export function findMoreSizes(
     const above = Math.min(nodes + 2 * Math.max(step, nodes - smallest), ...sizes.filter((size) => size > nodes));
     const below = Math.max(smallest, ...sizes.filter((size) => size < nodes));
     const goesUp = floor + step * nodePrice < toBeat && mayGain(leader, terms, step * nodePrice);
-    // Fewer nodes would not outlive the loss of a failure domain.
+    // Fewer nodes would not survive the loss of a failure domain.
     const places = afterALoss(asked, architecture).find((size) => size.nodes === nodes)?.places;
     const goesDown = leader.feasible && places === undefined && floor - (nodes - below) * nodePrice < toBeat;
     const halfway = (other: number): number => nodes + step * Math.trunc((other - nodes) / (2 * step));
@@ -67,16 +68,19 @@ const countPlaces = ({ scenario }: Candidate): number => scenario.spec.sites?.le
 export const totalCost = ({ candidate, measured }: Judgement, terms: Terms): number =>
   cautious(priceOf(candidate, measured, terms).total);
 
-/** Downtime that is less by under a tenth is no progress toward a missed objective. */
+/** Reducing downtime by less than 10% does not count as progress toward a missed objective. */
 const PROGRESS = 1.1;
 
-/** The cheapest that meets the terms. If none does, the smallest of the affordable ones that are down least. */
+/**
+ * Returns the cheapest feasible candidate or, if there is none, the smallest affordable one among those with the least
+ * downtime.
+ */
 function findLeader(judged: readonly Judgement[], terms: Terms): Judgement | undefined {
   const feasible = judged.find((one) => one.feasible);
   if (feasible) return feasible;
   const affordable = judged.filter(({ candidate }) => misfits(candidate, terms).length === 0);
   const least = Math.min(...affordable.map(({ measured }) => secondsDown(measured)));
-  // Nodes do nothing about the environment's share, so progress is measured on the cluster's.
+  // More nodes do not reduce the environment's downtime, so progress is measured on the cluster's alone.
   const outside = ({ measured }: Judgement): number =>
     secondsDown(measured) - secondsDown(measured.cluster ?? measured);
   return affordable
@@ -84,7 +88,10 @@ function findLeader(judged: readonly Judgement[], terms: Terms): Judgement | und
     .sort((a, b) => a.candidate.nodes - b.candidate.nodes)[0];
 }
 
-/** Would it pay for more nodes, or meet the availability that it misses, if it never had to wait for a node? */
+/**
+ * Whether more nodes could pay for themselves, or meet a missed availability target, if they removed all waiting for
+ * capacity.
+ */
 function mayGain(judgement: Judgement, terms: Terms, price: number): boolean {
   const { candidate, measured, feasible, misses } = judgement;
   const cluster = measured.cluster ?? measured;

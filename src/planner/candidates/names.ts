@@ -2,7 +2,7 @@ import { counted } from "../../input/format/said.js";
 import type { CandidateName } from "../../results/plan.js";
 import { formatPractices } from "../environment/practices.js";
 
-/** A candidate in words: "5 × active-passive with 2 nodes each, contract four-hour". */
+/** Describes a candidate, as in "5 × active-passive of 2 nodes, four-hour repair". */
 export function nameOf(candidate: CandidateName): string {
   const { practices = [] } = candidate;
   const adopted = practices.length > MAX_NAMED ? `${practices.length} practices` : formatPractices(practices);
@@ -12,7 +12,7 @@ export function nameOf(candidate: CandidateName): string {
 /** More practices than this are counted, not named. */
 const MAX_NAMED = 2;
 
-/** Names a candidate beside another one. If only their practices differ, it names just the difference. */
+/** Describes a candidate as an alternative to another. If only their practices differ, it names just the difference. */
 export function nameBeside(candidate: CandidateName, other: CandidateName): string {
   const [own = [], others = []] = [candidate.practices, other.practices];
   const added = own.filter((name) => !others.includes(name));
@@ -22,7 +22,7 @@ export function nameBeside(candidate: CandidateName, other: CandidateName): stri
   return `the same cluster with ${formatPractices(added)}${dropped.length > 0 ? ` instead of ${formatPractices(dropped)}` : ""}`;
 }
 
-/** A candidate in words, without its practices. */
+/** Describes a candidate without its practices. */
 export function nameCluster({ architecture, nodes, copies, repairContract, settings }: CandidateName): string {
   const count = counted(nodes, "node");
   const what = copies > 1 ? `${copies} × ${architecture} of ${count}` : `${architecture} of ${count}`;
@@ -30,8 +30,8 @@ export function nameCluster({ architecture, nodes, copies, repairContract, setti
   return [what, ...more.filter((words) => words !== null)].join(", ");
 }
 
-/** What a long search tells before its end. */
+/** Formats the progress message that names the best candidate so far. */
 export const bestSoFar = (candidate: CandidateName): string => `best so far: ${nameOf(candidate)}`;
 
-/** Words in one: "in 2 regions, synchronous copy" is `in-2-regions-synchronous-copy`. */
+/** Turns a phrase into an id: "in 2 regions, synchronous copy" becomes `in-2-regions-synchronous-copy`. */
 export const dashed = (words: string): string => words.replaceAll(/,? /g, "-");

@@ -9,27 +9,27 @@ import { bettered } from "../settings/bettered.js";
 import type { Candidate } from "./candidates.js";
 import { nameBeside } from "./names.js";
 
-/** Candidates on the market and the gauge to look at them with. */
+/** The candidates to choose from, and the evaluator that measures them. */
 export interface Market {
   readonly candidates: readonly Candidate[];
   readonly gauge: Gauge;
-  /** True where these are left of more: what is looked for later is looked for among them alone. */
+  /** True if the candidates are a shortlist of a larger set. Later searches cover only the shortlist. */
   readonly isShortlist?: boolean;
-  /** The question, where settings may be changed as well; absent: they stay. */
+  /** The plan context, if settings may be tuned; absent if they are fixed. */
   readonly asked?: Asked | undefined;
 }
 
-/** Each cluster of a market with the practices that are best for it under the terms. */
+/** Returns each cluster of a set with the practices that are best for it under the requirements. */
 export const withBestPractices = ({ candidates, gauge }: Market, terms: Terms): Candidate[] =>
   candidates.map((one) => choosePractices(gauge, one, terms));
 
-/** The market in which each cluster is listed once for every set of practices that could be the best. */
+/** Returns a candidate set that lists each cluster once for every set of practices that could be the best. */
 export const withEveryVariant = (market: Market): Market => ({
   ...market,
   candidates: market.candidates.flatMap(listVariants),
 });
 
-/** What is advised instead of `chosen`, in words. */
+/** Describes what is recommended instead of `chosen`, or says that nothing is. */
 export function insteadText(
   { isShortlist }: Pick<Market, "isShortlist">,
   next: Candidate | undefined,
@@ -39,7 +39,7 @@ export function insteadText(
   return `${isShortlist ? "none of those shown" : "nothing considered"} surely would`;
 }
 
-/** A candidate's cost a year under the terms, with what it was counted from. */
+/** Estimates a candidate's annual cost and its breakdown. */
 export function priced({ gauge }: Market, candidate: Candidate, terms: Terms): Price {
   return priceOf(candidate, gauge.measure(candidate), terms);
 }
@@ -52,13 +52,14 @@ interface Ranked {
   readonly candidate: Candidate;
   readonly total: number;
   readonly down: number;
-  /** Its place among all candidates. */
+  /** Its position among all candidates. */
   readonly i: number;
 }
 
 /**
- * Cheapest in total first; of equals the one that is less down, then the simpler one. What costs more to have than others come to
- * with all their outages is not measured before its turn. Each comes with the practices that are best for it.
+ * Yields the candidates, each with its best practices, by total cost; ties go to less downtime, then to the simpler
+ * design. Evaluation is lazy: a candidate is measured only after those whose total is below its lower cost bound have
+ * been yielded.
  */
 export function* byTotal({ candidates, gauge }: Market, terms: Terms): Generator<Candidate> {
   const waiting = candidates.map((candidate, i) => ({ candidate, i, floor: boundTotalCost(candidate, terms) }));
@@ -76,17 +77,23 @@ export function* byTotal({ candidates, gauge }: Market, terms: Terms): Generator
   for (const { candidate } of ranked) yield candidate;
 }
 
-/** The cheapest candidate that meets the terms, with other settings where these are cheaper than another purchase; null when none does. */
+/**
+ * Finds the cheapest candidate that meets the requirements, tuning settings where that costs less than another
+ * purchase. Returns null if there is none.
+ */
 export const cheapest = (market: Market, terms: Terms, effort: Effort): Judgement | null =>
   bettered(market, terms, cheapestAsItIs(market, terms, effort));
 
-/** The same with the settings as they are. None that costs more is looked at. */
+/** Finds the cheapest feasible candidate without tuning. More expensive ones are not assessed. */
 function cheapestAsItIs(market: Market, terms: Terms, effort: Effort): Judgement | null {
   for (const judgement of inTurn(market, terms, effort)) if (judgement.feasible) return judgement;
   return null;
 }
 
-/** What keeps one from being that, at a short look: a cheaper one that does, or itself, as it does not. Returns the id of its cluster, or undefined where nothing does. */
+/**
+ * Checks with quick assessments whether `chosen` is still the cheapest feasible candidate. Returns undefined if so.
+ * Otherwise returns the cluster id of a cheaper feasible candidate, or its own if it is infeasible.
+ */
 export function inTheWayOf(market: Market, chosen: Candidate, terms: Terms): string | undefined {
   const own = findCluster(chosen).id;
   for (const { candidate, feasible } of inTurn(market, terms, "short")) {
@@ -102,21 +109,22 @@ function* inTurn(market: Market, terms: Terms, effort: Effort): Generator<Judgem
     yield judge(market.gauge, candidate, terms, effort);
 }
 
-/** The advice at a recovery time, in seconds; undefined when nothing surely keeps it. */
+/** Returns the recommendation for an RTO in seconds; undefined if no candidate is known to meet it. */
 export function advisedAt(market: Market, terms: Terms, rto: number): Candidate | undefined {
   return cheapest(market, withRto(terms, rto), "thorough")?.candidate;
 }
 
-/** Longest recovery that a person would call one: a search goes no further. Seconds. */
+/** The longest recovery time that searches consider, in seconds. */
 export const LONGEST = 100 * 24 * 3600;
-/** And the shortest. */
+/** The shortest recovery time that searches consider, in seconds. */
 export const SHORTEST = 1;
-/** A bracket is narrow enough when its ends are within 0.05 %. */
+/** Bisection stops when the ends of the bracket are within 0.05%. */
 const NARROW = 1.0005;
 
 /**
- * The shortest time, or the least factor, within [from, to] for which `holds`, which must stay true once it is: bisected on a log scale to
- * 0.05 %. `at` holds and `below` does not; null when it does not hold at `to`; below null when it holds at `from`.
+ * Finds the smallest value in [from, to] at which the monotone predicate `holds` is true, by bisection on a log scale
+ * to 0.05%. It is true at `at` and false at `below`, which is null if it already holds at `from`. Returns null if it is
+ * false at `to`.
  */
 export function shortest(
   holds: (seconds: number) => boolean,
@@ -129,5 +137,5 @@ export function shortest(
   return { below: low, at: high };
 }
 
-/** The terms with another recovery time; seconds. */
+/** Returns the requirements with a different RTO, in seconds. */
 export const withRto = (terms: Terms, rto: number | undefined): Terms => asking(terms, "rto", rto);

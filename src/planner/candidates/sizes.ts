@@ -9,7 +9,7 @@ import { estimateSpares, type NodePool, type SpareRange } from "./spares.js";
 import { hostsSeveral, sharesOneService } from "./usualServices.js";
 import { countSpreadDomains, MOST_PLACES } from "./variants/places.js";
 
-/** So many nodes, and in how many places they have to stand for that to make sense; any unless told. */
+/** A node count, and optionally the number of failure domains that the nodes must be spread over. */
 interface Size {
   readonly nodes: number;
   readonly places?: number;
@@ -40,14 +40,17 @@ export function sizesOf(asked: Asked, architecture: Architecture, underContract:
 /** Up to this many spares every number is evaluated. */
 const ALL_UP_TO = 10;
 
-/** Every number of spares in a short range; in a long one its ends, the numbers around the likely one, and one halfway there. */
+/**
+ * Returns every spare count of a short range. Of a long range it returns the ends, the counts around the likely one,
+ * and the one halfway to that.
+ */
 function sampleSpares({ likely, max }: SpareRange): number[] {
   const isSampled = (spares: number): boolean =>
     Math.abs(spares - likely) <= 2 || [0, Math.floor(likely / 2), max].includes(spares);
   return Array.from({ length: max + 1 }, (_, spares) => spares).filter((one) => max <= ALL_UP_TO || isSampled(one));
 }
 
-/** Describes the nodes that a design needs for the services of the question. */
+/** Describes the nodes that a design needs for the requested services. */
 function describePool(asked: Asked, architecture: Architecture): NodePool {
   const { services, nodesPerService: need, base } = asked;
   const whole = { failsInParts: false, copies: services };
@@ -57,7 +60,8 @@ function describePool(asked: Asked, architecture: Architecture): NodePool {
     const { perNode, reserve = 0 } = pods;
     if (pods.are === "services") {
       const hosts = services / perNode;
-      // Full hosts have nowhere to fail over to, so there is room for the loss of one, unless the constraints forbid another host.
+      // Full hosts have nowhere to fail over to, so leave headroom for the loss of one, unless the constraints forbid
+      // another host.
       const mayAddHost = Math.ceil(hosts) < (asked.needs.constraints?.maxNodes ?? Number.POSITIVE_INFINITY);
       return {
         minNodes: Math.ceil(hosts) + Math.max(reserve, mayAddHost ? 1 : 0),
@@ -71,22 +75,25 @@ function describePool(asked: Asked, architecture: Architecture): NodePool {
     return { ...whole, minNodes: Math.max(needed, Math.ceil((pods.count ?? 0) / perNode)) + reserve, needed };
   }
   if (hostsSeveral(architecture, base)) return { minNodes: services, needed: services, failsInParts: true, copies: 1 };
-  // Two sites are for the loss of one: the other has to carry everything.
+  // Two sites guard against the loss of one, so each must carry the whole load.
   const minNodes = spansSites(architecture) ? 2 * need : need;
   if (!sharesOneService(architecture, base))
     return { ...whole, minNodes, needed: architecture.majorityDecides ? undefined : 1 };
   return { ...whole, minNodes, needed: need, forFullLoad: load ? Math.ceil(load.demand / load.capacityPerNode) : need };
 }
 
-/** Of members that vote an even number bears no more losses than one fewer; but two may have a witness, or be all there may be. */
+/**
+ * Returns a predicate for the node counts worth considering. An even number of voters tolerates no more failures than
+ * one fewer, but two are allowed if they can have a witness or if three are forbidden.
+ */
 export function isWorth({ document, needs }: Asked, { majorityDecides }: Architecture): (nodes: number) => boolean {
   const isPair = document.network !== undefined || (needs.constraints?.maxNodes ?? 3) < 3;
   return (nodes) => !majorityDecides || nodes % 2 === 1 || (nodes === 2 && isPair);
 }
 
 /**
- * Where any node can do the work of any other: the sizes that leave enough nodes when one failure domain is lost. More than three domains
- * are considered as long as each further one saves a node.
+ * For designs with interchangeable nodes, lists the sizes that leave enough nodes when one failure domain is lost. More
+ * than three domains are considered as long as each further one saves a node.
  */
 export function afterALoss(asked: Asked, architecture: Architecture): Size[] {
   const { needed = 1, failsInParts } = describePool(asked, architecture);
@@ -99,5 +106,5 @@ export function afterALoss(asked: Asked, architecture: Architecture): Size[] {
     .filter(({ nodes, places }) => places <= MOST_PLACES || nodes < nodesForZoneLoss(need, places - 1));
 }
 
-/** Nodes that a job runs on. */
+/** Counts the nodes that a job runs on, excluding spares. */
 export const workersOf = ({ spec: { nodes, spares = 0 } }: Scenario): number => nodes - spares;

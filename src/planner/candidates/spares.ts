@@ -12,7 +12,7 @@ import { describeHourlyPrice } from "../../study/outageCost.js";
 import { expectShortfall, tooFewRepaired } from "../capacity/kOfN.js";
 import { MAX_NODES } from "../question.js";
 
-/** Nodes of which some have to be up. */
+/** A pool of nodes, some number of which must be up. */
 export interface NodePool {
   /** The size of the pool without spares. */
   readonly minNodes: number;
@@ -33,15 +33,15 @@ export interface SpareRange {
   readonly max: number;
 }
 
-/** Spares to consider in any case: for a service, and for a job that stands still without one. */
+/** Spare counts up to these are always considered: for a service, and for a job, which stalls without a spare. */
 const USUAL = { service: 2, job: 4 };
 /** Of the recoveries that may miss the RTO, this fraction may do so for lack of a spare. */
 const RTO_ALLOWANCE = 0.25;
 
 /**
- * Estimates how many spares a pool needs with the machine-repairman model (M/M/c//N): enough for the objectives, and as many as save more
- * downtime than they cost. The range goes one step further. It only selects the candidates: each is then solved or simulated, and
- * `findMoreSizes` continues the search if the estimate was too low.
+ * Estimates how many spares a pool needs with the machine-repairman model (M/M/c//N): enough for the objectives, and as
+ * many as save more downtime than they cost. The range goes one step further. It only selects the candidates: each is
+ * then solved or simulated, and `refineClusterSizes` continues the search if the estimate was too low.
  */
 export function estimateSpares(scenario: Scenario, architecture: Architecture, pool: NodePool): SpareRange {
   const { spec, objectives, downtimeCost, slaCredit } = scenario;
@@ -54,7 +54,7 @@ export function estimateSpares(scenario: Scenario, architecture: Architecture, p
     minimizeOverSpares(loss, minNodes, Math.max(minNodes, forFullLoad ?? 0), ratio);
 
   const { availability = 0, degraded = 1 } = objectives;
-  // Nothing is up all of the time.
+  // An availability of 100% is unattainable, so size for five nines.
   const allowed = availability === 1 ? FIVE_NINES : 1 - availability;
   const tooDegraded = (nodes: number): number =>
     degraded === 1 || forFullLoad === undefined
@@ -62,7 +62,7 @@ export function estimateSpares(scenario: Scenario, architecture: Architecture, p
       : beyond(tooFewRepaired(nodes, forFullLoad, ratio, crews), degraded);
   const forDowntime = (limit: number): number => best((nodes) => beyond(down(nodes), limit) + tooDegraded(nodes));
 
-  // A failure finds no spare if the other nodes alone are too few.
+  // A failure finds no spare if the remaining nodes are too few.
   const waits = allowWaits(scenario, failsInParts ? 1 : needed(minNodes));
   const forRto = waits < 1 ? best((nodes) => beyond(tooFewRepaired(nodes - 1, needed(nodes), ratio, crews), waits)) : 0;
 
@@ -73,7 +73,7 @@ export function estimateSpares(scenario: Scenario, architecture: Architecture, p
   const forUptime = Math.max(forDowntime(allowed), forMoney);
   const likely = Math.max(forUptime, forRto);
   if (doesOneJob(architecture)) return { likely, max: Math.max(USUAL.job, likely + 2) };
-  // What a higher price of downtime would buy is part of the answer.
+  // The plan also reports what a higher downtime cost would justify.
   const ifPriced = downtimeCost || slaCredit ? forDowntime(Math.min(allowed, FIVE_NINES)) : 0;
   const step = pool.needed === undefined ? 2 : 1;
   return { likely, max: Math.max(USUAL.service, forRto, Math.max(forUptime, ifPriced) + step) };
@@ -81,7 +81,7 @@ export function estimateSpares(scenario: Scenario, architecture: Architecture, p
 
 const beyond = (down: number, allowed: number): number => Math.max(0, down - allowed);
 
-/** A loss that is smaller by less than a thousandth is no reason for another spare. */
+/** Another spare must reduce the loss by at least 0.1%. */
 const IMPROVEMENT = 0.999;
 
 /**
@@ -112,23 +112,23 @@ function maxDowntimePrice(scenario: Scenario): number {
   return Math.max(perSecond * (describeHourlyPrice(scenario)?.peakFactor ?? 1), later.at(-1)?.perSecond ?? 0);
 }
 
-/** The share of node failures that may find no spare within the RTO; 1 if it does not limit them. */
+/** Returns the fraction of node failures that may find no spare within the RTO; 1 if the RTO does not limit them. */
 function allowWaits({ spec, objectives: { rto, compliance } }: Scenario, nodesPerService: number): number {
   const seconds = timesIn(rto).find(({ of = "node" }) => of === "node")?.seconds;
   const modes = spec.classes[0]?.modes ?? [];
-  // Of exponential repairs, 5% take more than three times the mean.
+  // With exponential repair times, 5% take more than three times the mean.
   if (seconds === undefined || modes.every((mode) => 3 * meanRepair(spec, mode) < seconds)) return 1;
   const failuresPerYear = nodesPerService * modes.reduce((sum, { life }) => sum + YEAR / life.mean, 0);
   const chances = typeof compliance === "number" ? 1 : Math.max(1, failuresPerYear);
   return Math.max(FIVE_NINES, (RTO_ALLOWANCE * (1 - shareAsked(compliance))) / chances);
 }
 
-/** Mean seconds from the start of a repair to its end, nights and weekends included. */
+/** Returns the mean repair time in seconds, including nights and weekends. */
 function meanRepair({ workingHours }: ClusterSpec, { repair, needsCrew, aroundTheClock }: FailureModeSpec): number {
   return workingHours && needsCrew && !aroundTheClock ? repair.mean / shareWorked(workingHours) : repair.mean;
 }
 
-/** A node's mean time to repair over its mean time to failure, and how many nodes are repaired at a time. */
+/** Returns a node's ratio of MTTR to MTTF, and how many nodes can be repaired at once. */
 function describeRepairs(spec: ClusterSpec): { readonly ratio: number; readonly crews: number } {
   const modes = spec.classes[0]?.modes ?? [];
   const ratio = modes.reduce((sum, mode) => {

@@ -12,21 +12,23 @@ import { type Candidate, contractNamed, contractsFor, purchasesOf } from "./cand
 import { dashed } from "./names.js";
 import { hostsSeveral } from "./usualServices.js";
 
-/** What there is now, as something that could be bought. */
+/** The cluster that the user runs now (`needs.today`), expressed as a candidate. */
 export interface Today {
   readonly name: Omit<CandidateName, "id">;
-  /** Null where it cannot do what has to run, whatever is asked besides. */
+  /** Null if it cannot run the workload, regardless of the objectives. */
   readonly candidate: Candidate | null;
-  /** Then in words why. */
+  /** Why `candidate` is null. */
   readonly why: string | null;
-  /** The same design of this size and somewhat larger, in every way that the needs allow. */
+  /** The same design at this size and slightly larger, with every design choice that the needs allow. */
   readonly around: readonly Candidate[];
 }
 
-/** Nodes more than there are, to consider in any case. */
+/** Sizes up to this many nodes above the current one are always considered. */
 const MOST_MORE = 2;
 
-/** What the needs say there is, whether or not a plan may use it; null where they say nothing. */
+/**
+ * Resolves `needs.today` to a candidate, even if the constraints would exclude it. Returns null if it is not specified.
+ */
 export function todayOf(asked: Asked, terms: Terms): Today | { readonly problem: Problem } | null {
   const { today } = asked.needs;
   if (!today) return null;
@@ -38,7 +40,7 @@ export function todayOf(asked: Asked, terms: Terms): Today | { readonly problem:
   const tried = purchasesOf(free, architecture, nodes, contracts);
   const fit = tried.filter((one): one is Candidate => typeof one !== "string");
   const known = likeliest(fit, asked.base, settings);
-  // What an earlier plan set may be there by now.
+  // Settings that an earlier plan recommended may be in place by now.
   const set = () => fit.flatMap((one) => withAnySettings(free, one, terms));
   const candidate = known ?? (settings === undefined ? undefined : likeliest(set(), asked.base, settings));
   if (fit.length > 0 && !candidate) return { problem: unknownSettings(asked, fit) };
@@ -52,7 +54,10 @@ export function todayOf(asked: Asked, terms: Terms): Today | { readonly problem:
   };
 }
 
-/** Unless told, what there is stands where the scenario has nodes, copies as it says, has no more than it must, and the cheapest contract. */
+/**
+ * Finds the candidate that best matches the current setup. By default it has the scenario's placement and replication
+ * mode, no extras, and the cheapest contract.
+ */
 function likeliest(fit: readonly Candidate[], base: Scenario, settings: string | undefined): Candidate | undefined {
   const isIt = ({ settings: own, scenario }: Candidate) =>
     settings === undefined ? standsIn(scenario) === standsIn(base) : dashed(own ?? "") === dashed(settings);
@@ -67,7 +72,10 @@ const standsIn = ({ spec: { sites = [] } }: Scenario): string =>
     .map(({ name }) => name)
     .join();
 
-/** Candidates, and what there is with its larger neighbours, where that design is considered, but in no larger sizes. */
+/**
+ * Adds the current setup and its larger neighbors to the candidates, if its design is considered but not at these
+ * sizes.
+ */
 export function withToday(candidates: readonly Candidate[], { name, around }: Today): readonly Candidate[] {
   const sizes = candidates.filter(({ architecture }) => architecture === name.architecture).map(({ nodes }) => nodes);
   const most = Math.max(...sizes);

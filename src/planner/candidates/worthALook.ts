@@ -6,26 +6,29 @@ import type { Candidate } from "./candidates.js";
 import { bestSoFar } from "./names.js";
 import { byTotal, type Market, priced } from "./search.js";
 
-/** So many candidates are simulated in a few seconds; a large one counts once for so many of its nodes, up to a third of them. */
+/**
+ * This many candidates can be simulated in a few seconds. A large one counts once per `NODES_PER_BUDGET_UNIT` nodes, up
+ * to a third of the budget.
+ */
 const SIMULATED = 10;
 const NODES = 12;
-/** In an environment fewer are enough: the table of measures says what more zones and more nodes buy. */
+/** With an environment fewer are enough, because the table of measures shows what more zones and nodes buy. */
 const SIMULATED_IN_ENVIRONMENT = 4;
-/** Of those that cannot be the advice so many are looked at in any case: they tell what more money buys. */
+/** At least this many candidates that are too expensive to win are evaluated, to show what more money buys. */
 const DEARER = 2;
-/** What costs more by less than a hundredth may be a tie. */
+/** A cost less than 1% higher may be a tie. */
 const TIE = 1.01;
 
 /**
- * The market without the dearest candidates, where simulating them would take long and cannot change the advice: they cost more to have
- * than one that does what is asked comes to with all its outages.
+ * Drops the most expensive candidates if simulating them would be slow and cannot change the recommendation, because
+ * their infrastructure alone costs more than the total of a feasible candidate.
  */
 export function worthALook(market: Market, terms: Terms, progress: Progress): Market {
   const { candidates, gauge } = market;
   const best = firstThatDoes(market, terms, progress);
   if (!best) return market;
   const { high } = priced(market, best, terms).total;
-  // The cost of the environment and of practices is no reason for a wider tie.
+  // The cost of the environment and of practices does not widen the tie margin.
   const most = TIE * high - (TIE - 1) * priceEnvironment(best, terms);
   const enough = best.exposure ? SIMULATED_IN_ENVIRONMENT : SIMULATED;
   let simulated = 0;

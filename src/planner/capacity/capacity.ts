@@ -15,22 +15,22 @@ import { aloneDown, architectureOf, type Sizes, sizesOf } from "./sizes.js";
 import { sparesFor } from "./sparesFor.js";
 import { zoneLossOf } from "./zoneLoss.js";
 
-/** Spares that are tried in any case before an availability is given up. */
+/** At least this many spares are tried before an availability target is declared unreachable. */
 const ALWAYS_TRIED = 12;
-/** A design that has as many of them as one likes. */
+/** A design that supports any number of spares. */
 const ANY_SPARES = designsThat(({ namesWithSpares }) => namesWithSpares)[0];
 
 export interface CapacityOptions {
-  /** Zones, two or more, that the nodes are spread over and of which one may be lost. */
+  /** The number of zones (at least two) that the nodes are spread over, one of which may be lost. */
   readonly zones?: number | undefined;
-  /** The date so many seconds from now. */
+  /** Returns the date that is this many seconds from now. */
   readonly dateAfter?: ((seconds: number) => string) | undefined;
   readonly progress?: Progress | undefined;
 }
 
 /**
- * How many nodes a growing demand takes at an availability, and from when on: for every node more that has to serve, the fewest spares
- * with which the design keeps it. Or every problem of the question.
+ * Plans how many nodes a growing demand needs for an availability target, and when: for each additional serving node,
+ * the fewest spares that meet the target. Returns all problems instead if the request is invalid.
  */
 export function capacity(
   question: Question,
@@ -102,7 +102,7 @@ export function capacity(
   };
 }
 
-/** The spares that a queueing model expects `need` serving nodes to take. */
+/** Estimates with a queueing model how many spares `need` serving nodes require. */
 function estimateNeededSpares(asked: Asked, { spread }: Sizes, need: number): number {
   const architecture = architectureNamed(architectureOf(asked))!;
   const minNodes = spread === "own" ? 1 : need;
@@ -111,7 +111,7 @@ function estimateNeededSpares(asked: Asked, { spread }: Sizes, need: number): nu
     .likely;
 }
 
-/** What is asked besides, and is not looked at here. */
+/** Returns notes on the parts of the request that capacity planning ignores. */
 function notesOf(asked: Asked): string[] {
   const others = stated(termsOf(asked)).filter((objective) => objective !== "availability");
   const names = others.map(label).join(", ");
@@ -123,7 +123,7 @@ function notesOf(asked: Asked): string[] {
   ];
 }
 
-/** What of a question about zones means nothing to a design; null where it can be asked. */
+/** Checks that `--zones` applies to the design. Returns null if it does. */
 function zonesProblem(sizes: Sizes, need: number, zones: number | undefined) {
   if (zones === undefined) return null;
   if (sizes.spread === "own")

@@ -1,11 +1,12 @@
 /**
- * Probability that fewer than `need` of `nodes` are up when each is down by itself a share `down` of the time: the binomial sum
- * Σ C(n,i) qⁱ(1−q)ⁿ⁻ⁱ over i > n − k, gathered node by node so that small probabilities keep their digits.
+ * Returns the probability that fewer than `need` of `nodes` are up if each is down independently with probability
+ * `down`: the binomial sum Σ C(n,i) qⁱ(1−q)ⁿ⁻ⁱ over i > n − k. It is accumulated node by node, so that small
+ * probabilities keep their precision.
  */
 export function tooFewUp(nodes: number, need: number, down: number): number {
   const spares = nodes - need;
   if (spares < 0) return 1;
-  /** By the number of nodes down, of those looked at; what has once been too many stays so in `tooMany`. */
+  /** Probability by the number of nodes down so far. `tooMany` is the absorbing overflow. */
   const few = new Float64Array(spares + 1);
   few[0] = 1;
   let tooMany = 0;
@@ -18,13 +19,16 @@ export function tooFewUp(nodes: number, need: number, down: number): number {
 }
 
 /**
- * The same where `crews` repair one node each at a time: of a finite population (M/M/c//N) so many wait for them, and the more there are,
- * the longer. `ratio` is the repair of a node over its life.
+ * Returns the probability that fewer than `need` of `nodes` are up in the machine-repairman model (M/M/c//N), in which
+ * each of `crews` repairs one node at a time. `ratio` is a node's MTTR divided by its MTTF.
  */
 export const tooFewRepaired = (nodes: number, need: number, ratio: number, crews: number): number =>
   averageOverRepairs(nodes, ratio, crews, (up) => (up < need ? 1 : 0));
 
-/** The mean share of `need` nodes that is missing, in the model of `tooFewRepaired`. `need` may be fractional. */
+/**
+ * Returns the mean fraction of `need` nodes that is missing in the machine-repairman model (M/M/c//N). `need` may be
+ * fractional.
+ */
 export const expectShortfall = (nodes: number, need: number, ratio: number, crews: number): number =>
   averageOverRepairs(nodes, ratio, crews, (up) => Math.max(0, need - up) / need);
 
@@ -46,8 +50,8 @@ function averageOverRepairs(nodes: number, ratio: number, crews: number, value: 
 }
 
 /**
- * The mean share of `slots` services, a node each, that nobody serves when each of `nodes` is down by itself a share `down` of the
- * time and any of them takes any: Σ P(fewer than i are up)/slots over i = 1…slots.
+ * Returns the mean fraction of `slots` single-node services that are down if each of `nodes` is down independently with
+ * probability `down` and any node can run any service: Σ P(fewer than i are up)/slots over i = 1…slots.
  */
 export function shareUnserved(nodes: number, slots: number, down: number): number {
   let sum = 0;
@@ -56,7 +60,8 @@ export function shareUnserved(nodes: number, slots: number, down: number): numbe
 }
 
 /**
- * The fewest nodes, spread evenly over zones, of which `need` are left when any zone is lost: k·z/(z − 1), in whole nodes.
+ * Returns the fewest nodes that, spread evenly over zones, leave `need` after the loss of any zone: k·z/(z − 1),
+ * rounded up.
  * @param zones two or more.
  */
 export const nodesForZoneLoss = (need: number, zones: number): number => need + Math.ceil(need / (zones - 1));

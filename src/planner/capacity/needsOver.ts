@@ -2,22 +2,25 @@ import type { LoadSpec } from "../../cluster/spec.js";
 import { DAY } from "../../input/units/time.js";
 import { busiest, type DemandCurve, demandAfter, reachedAfter } from "../../scenario/prices/demand.js";
 
-/** From when on so many nodes must serve. */
+/** The number of nodes that must serve from a given time on. */
 export interface NeedFrom {
   /** Seconds from now. */
   readonly after: number;
-  /** What is asked then at the busiest time, a second. */
+  /** Peak demand at that time, per second. */
   readonly demand: number;
   readonly need: number;
 }
 
-/** What is asked is a whole number of nodes more often than rounding would have it. */
+/** Tolerance, because demand is often an exact multiple of a node's capacity. */
 const ROUNDING = 1e-9;
 
-/** More steps than anybody reads, or waits for. */
+/** More steps than this would be too slow to compute and too long to read. */
 export const MOST_STEPS = 1000;
 
-/** Every node more that must serve as the demand grows, up to the load at the end, one by one; no more than one beyond the most steps. */
+/**
+ * Lists when each additional serving node is needed as demand grows to the final load. Returns at most
+ * `MAX_DEMAND_GROWTH_STEPS` + 1 steps.
+ */
 export function needsOver(curve: DemandCurve, load: LoadSpec): NeedFrom[] {
   const { minimum, capacityPerNode } = load;
   const needAt = (demand: number) => Math.max(1, Math.ceil((minimum * demand) / capacityPerNode - ROUNDING));

@@ -14,9 +14,9 @@ import type { Document } from "../document.js";
 import { type Asked, scenarioWith } from "../question.js";
 import { shareUnserved, tooFewUp } from "./kOfN.js";
 
-/** What nobody has to name: nodes that all serve, of which some may be lost. */
+/** The default architecture: all nodes serve, and some may fail. */
 const USUAL = designsThat(({ sharesLoad }) => sharesLoad)[0]!;
-/** Enough to tell whether a further spare is needed. */
+/** Enough effort to tell whether another spare is needed. */
 const ASK = { ...DEFAULT_ASK, maxEvents: 200_000, mttfEvents: 1_000 };
 
 const unavailabilityOf = task(
@@ -26,39 +26,50 @@ const unavailabilityOf = task(
 
 export const architectureOf = ({ document }: Asked): string => String(document.architecture ?? USUAL);
 
-/** One design in all sizes: for so many nodes that must serve, with so many spares; where each has its own, so many for each. */
+/**
+ * One design at any size, given as the number of serving nodes and of spares. If each shard has its own cluster, spares
+ * are per shard.
+ */
 export interface Sizes {
   readonly spread: Spread;
-  /** What is wrong with it, whatever its size; empty where nothing is. */
+  /** Lists the problems that the design has at any size. */
   problemsOf(need: number): readonly Problem[];
-  /** Nodes in all, which may be one more than that: some designs take two or more. Undefined where it cannot have as many spares. */
+  /**
+   * Returns the total node count, which may be `need` + `spares` + 1 because some designs require two nodes. Undefined
+   * if the design cannot have that many spares.
+   */
   nodes(need: number, spares: number): number | undefined;
-  /** Of one service; what has once been seen is remembered. */
+  /** Returns the unavailability of one service. Results are cached. */
   unavailability(need: number, spares: number): Estimate;
-  /** That may be asked for soon. */
+  /** Starts computing an unavailability that may be requested soon. */
   foresee(need: number, spares: number): void;
-  /** The same when each node is down by itself for a share `down` of the time, and everything else takes none. */
+  /**
+   * Returns the unavailability if each node is down independently with probability `down` and nothing else causes
+   * downtime.
+   */
   closedForm(need: number, spares: number, down: number): number;
-  /** The defaults behind it. */
+  /** Lists the defaults used at this size. */
   assumptions(need: number, spares: number): Result["assumptions"];
-  /** Money a year, whether anything fails or not. */
+  /** Returns the annual infrastructure cost. */
   infrastructure(need: number, spares: number): number;
 }
 
-/** A design in one size, as often as it is bought. */
+/** A design at one size, with the number of copies bought. */
 interface Sized extends Question {
   readonly copies: number;
 }
 
 type Found = Sized | InvalidInput;
 
-/** The sizes of the design that is asked for; or why the question means nothing to it. */
+/**
+ * Returns the requested design as a function of its size, or the reasons why capacity planning does not apply to it.
+ */
 export function sizesOf(asked: Asked, progress: Progress = () => {}): Sizes | InvalidInput {
   const architecture = architectureOf(asked);
   const spread = spreadOf(asked, architecture);
   if (typeof spread === "object") return { problems: [spread] };
   const inSize = (need: number, more: number): Found => {
-    // A pool has a spare, or it is none.
+    // A pool has at least one spare.
     const spares = spread === "pooled" ? Math.max(1, more) : more;
     const [copies, nodes] = spread === "own" ? [need, 1 + spares] : [1, need + spares];
     const service = { shared: { need }, pooled: { spares }, own: undefined }[spread];
@@ -73,7 +84,7 @@ export function sizesOf(asked: Asked, progress: Progress = () => {}): Sizes | In
   const seen = new Map<string, Estimate>();
   const begun = new Map<string, Begun<Estimate>>();
   const begin = (need: number, { scenario, design }: Sized): string => {
-    // Where each part has its own, one is as the other.
+    // If each shard has its own cluster, all of them are identical.
     const size = `${spread === "own" ? 1 : need} of ${scenario.spec.nodes}`;
     if (!begun.has(size)) begun.set(size, pool.begin(unavailabilityOf({ scenario, design })));
     return size;
@@ -114,7 +125,10 @@ export function sizesOf(asked: Asked, progress: Progress = () => {}): Sizes | In
   };
 }
 
-/** How a design carries more than one node can; or why the question means nothing to it, and what to ask instead. */
+/**
+ * Returns how a design scales beyond one node or, if capacity planning does not apply to it, a problem that suggests an
+ * alternative.
+ */
 function spreadOf({ base, document }: Asked, name: string): Spread | Problem {
   const architecture = architectureNamed(name);
   const not = (message: string, suggestion: string): Problem => ({ file: "--arch", path: "", message, suggestion });
@@ -128,19 +142,19 @@ function spreadOf({ base, document }: Asked, name: string): Spread | Problem {
   return count > 1 ? "pooled" : "own";
 }
 
-/** Share of time that one node by itself is down. */
+/** Returns the steady-state unavailability of a single node. */
 export function aloneDown(asked: Asked): number {
   const changes = { architecture: UNNAMED.name, nodes: 1, sites: undefined, service: undefined };
   const { design } = possible(contender(asked, changes));
   return exactFigures(design.model, 0, { insight: false }).unavailability.mean ?? 0;
 }
 
-/** What is asked of a load, where there is none: only how many nodes must serve. */
+/** Removes the sections that depend on a load; only the number of serving nodes matters here. */
 const UNASKED: Document = { stream: undefined, requests: undefined, pattern: undefined };
 
 function contender(asked: Asked, changes: Document): Question | InvalidInput {
   const read = scenarioWith(asked, { ...UNASKED, ...changes });
-  // What stands there was put together here: its place in the text says nothing to anybody.
+  // The document was generated here, so its line numbers mean nothing to the user.
   if ("problems" in read) return { problems: read.problems.map((problem) => ({ ...problem, line: undefined })) };
   const fitted = designOf({ ...read, spec: { ...read.spec, load: undefined } });
   if (!("complaints" in fitted)) return fitted;

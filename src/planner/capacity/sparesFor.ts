@@ -1,7 +1,8 @@
 /**
- * The fewest spares for each number of nodes that must serve, from `first` to `last`: never fewer for more of them. Null when even
- * `most` are not enough somewhere. Asks for few sizes: where the last that a number of spares is enough for lies, is bisected.
- * @param foresee told what may be asked soon.
+ * Finds the fewest spares for each number of serving nodes from `first` to `last`; the result never decreases. Returns
+ * null if `max` spares are not enough for some size. To evaluate few sizes, it bisects for the largest one that each
+ * spare count suffices for.
+ * @param prefetch called with sizes that may be evaluated soon.
  */
 export function sparesFor(
   first: number,

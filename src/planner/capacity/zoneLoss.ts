@@ -9,13 +9,16 @@ import type { Asked } from "../question.js";
 import { nodesForZoneLoss } from "./kOfN.js";
 import type { Sizes } from "./sizes.js";
 
-/** What was found, and the defaults behind it. */
+/** The analysis, and the defaults behind it. */
 interface Found {
   readonly zoneLoss: ZoneLoss;
   readonly assumptions: readonly Assumption[];
 }
 
-/** Room for the loss of a zone against launches that may be refused, for nodes spread evenly over zones. */
+/**
+ * Compares headroom for a zone outage with launching replacement nodes, which may be refused. Nodes are spread evenly
+ * over the zones.
+ */
 export function zoneLossOf(asked: Asked, sizes: Sizes, need: number, nodes: number, zones: number): Found {
   const left = nodes - Math.ceil(nodes / zones);
   const launches = Math.max(0, need - left);
@@ -34,14 +37,17 @@ export function zoneLossOf(asked: Asked, sizes: Sizes, need: number, nodes: numb
   return { zoneLoss, assumptions };
 }
 
-/** How often any zone is lost, and the seconds until nodes are launched elsewhere or it is back. */
+/** Zone outages per year, and the seconds until nodes are launched elsewhere or the zone is back. */
 interface Losses {
   readonly perYear: number;
   readonly launch: number;
   readonly away: number;
 }
 
-/** As the presets have it, and with all of them at the favourable end of their ranges, and at the other. */
+/**
+ * Estimates zone outages from the presets: at their typical values, and at the favorable and unfavorable ends of their
+ * ranges.
+ */
 function losses({ question, base }: Asked, zones: number) {
   const given = base.spec.autoscaling?.launch;
   const reading = (catalogue: Catalogue) => {

@@ -3,12 +3,12 @@ import { FORMATS, formatInForce, upgraded } from "../../results/formats.js";
 import { jsonText } from "../../results/json.js";
 import { type PlanResult, planSchema } from "../../results/plan.js";
 
-/** A plan as it is kept in a file: as `--json` prints it, and what it is. */
+/** Serializes a plan for saving: the `--json` output plus its format identifier. */
 export const planToSave = (plan: PlanResult): string => jsonText({ ...plan, format: formatInForce("plan") });
 
 /**
- * The plan that a text holds, of this version or an earlier one; undefined
- * when it holds something else, its version where a later program wrote it.
+ * Parses a plan saved by this or an earlier version. Returns the format version if a later release wrote it, and
+ * undefined if the text is not a plan.
  */
 export function savedPlan(text: string): PlanResult | { readonly newer: string } | undefined {
   return attempt(() => {
@@ -19,6 +19,6 @@ export function savedPlan(text: string): PlanResult | { readonly newer: string }
   });
 }
 
-/** JSON has no word for the bound that there is not. */
+/** JSON has no infinity, so an unbounded upper limit is stored as null. */
 const unbounded = (key: string, value: unknown): unknown =>
   key === "high" && value === null ? Number.POSITIVE_INFINITY : value;

@@ -6,17 +6,18 @@ import { priceListName } from "../../scenario/prices/prices.js";
 import { block, fieldsOf } from "../document.js";
 import { type Asked, scenarioWith } from "../question.js";
 
-/** The path of a failure rate. Heartbeats and health checks have an `every` too, but under `detection`. */
+/** Matches the path of a failure rate. Heartbeats and health checks have an `every` too, but under `detection`. */
 const FAILURE_RATE =
   /^(node|nodeClasses|sites|network|storage|commonCause|disruptions|corruption)\b(?!.*\.(detection|heartbeat)\b).*\.(life|every)\b/;
 
-/** Whether a question says how often anything fails, instead of leaving all of that to the presets. */
+/** Whether a request specifies any failure rate instead of leaving all of them to the presets. */
 const hasOwnFailureData = ({ document }: Asked): boolean =>
   [...fieldsOf(document).keys()].some((path) => FAILURE_RATE.test(path));
 
 /**
- * Decides which outages from outside the cluster a plan counts: those of the environment that the question names, or on preset failure
- * data those of a typical one, and in any case the bad releases of `changes:`. Its candidates are then read without them.
+ * Decides which outages from outside the cluster a plan counts: those of the environment that the request names (or of
+ * a typical one, if all failure data come from presets), and always the bad releases of `changes:`. Candidates are then
+ * parsed without these outages.
  */
 export function assumeEnvironment(asked: Asked): Asked {
   const { document, base } = asked;
@@ -24,7 +25,7 @@ export function assumeEnvironment(asked: Asked): Asked {
   const assumed = hasOwnFailureData(asked) ? undefined : "typical";
   const name = specified === "none" ? undefined : (specified ?? assumed);
   if (name === undefined && document.changes === undefined) return asked;
-  // `environment: cloud` also selects the cloud's prices, which the cluster must keep when it is read alone.
+  // `environment: cloud` also selects cloud prices, which the cluster must keep when it is parsed alone.
   const prices = name === "cloud" && document.prices === undefined && base.prices.name === name && { prices: name };
   const separated: Asked = {
     ...asked,
@@ -37,7 +38,7 @@ export function assumeEnvironment(asked: Asked): Asked {
     : { ...separated, base: { ...base, spec: cluster.spec, assumptions: cluster.assumptions } };
 }
 
-/** Finds an RTO or RPO that is meant to cover the environment's outages too, which a plan cannot design for. */
+/** Reports an RTO or RPO that is meant to cover the environment's outages too, which a plan cannot design for. */
 export function checkCoverage({ environment, base, document }: Asked): Finding | undefined {
   const { covers, rto, rpo } = base.objectives;
   if (!environment || covers !== "all" || (rto ?? rpo) === undefined) return undefined;
@@ -50,18 +51,21 @@ export function checkCoverage({ environment, base, document }: Asked): Finding |
   };
 }
 
-/** The environment that is typical of a price list. */
+/** Returns the environment that is typical of a price list. */
 export const findTypical = (priceList: string | undefined): EnvironmentName =>
   priceList === "cloud" ? "cloud" : "datacenter";
 
-/** The environment of candidates on a price list; undefined if the plan assumes none. */
+/** Returns the environment of candidates with a given price list; undefined if the plan assumes none. */
 export const nameEnvironment = ({ environment }: Asked, priceList: string | undefined): EnvironmentName | undefined =>
   environment?.name === "typical" ? findTypical(priceList) : environment?.name;
 
-/** The failure domains that an environment offers for spreading nodes. */
+/** Returns the kind of failure domain that an environment offers for spreading nodes. */
 export const findSpreadKind = (name: EnvironmentName): DomainKind => (name === "cloud" ? "zone" : "rack");
 
-/** The kinds of failure domain over which a plan may spread a design, one for each environment that its price lists lead to. */
+/**
+ * Lists the kinds of failure domain over which a plan may spread a design, one for each environment that its price
+ * lists imply.
+ */
 export function listSpreadKinds(asked: Asked, design: Traits): DomainKind[] {
   // Racks under `network:` already say where the nodes are.
   if (spansSites(design) || doesOneJob(design) || block(asked.document.network).racks !== undefined) return [];

@@ -2,7 +2,7 @@ import { YEAR } from "../../input/units/time.js";
 import type { EnvironmentSummary } from "../../results/planEnvironment.js";
 import type { Outage } from "./outageCosts.js";
 
-/** The downtime of each cause and its share of the sum, largest first. */
+/** Lists the downtime of each cause and its share of the total, largest first. */
 export function listCauses(outages: readonly Outage[]): EnvironmentSummary["causes"] {
   const total = outages.reduce((sum, { unavailability }) => sum + unavailability, 0);
   return outages

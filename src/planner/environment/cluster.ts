@@ -1,4 +1,4 @@
 import type { Candidate } from "../candidates/candidates.js";
 
-/** The candidate before its practices were chosen. All its variants share its solution or simulation. */
+/** Returns the candidate before its practices were chosen. All its variants share its solution or simulation. */
 export const findCluster = (candidate: Candidate): Candidate => candidate.cluster ?? candidate;

@@ -17,9 +17,10 @@ import { type Outage, priceLongOutages } from "./outageCosts.js";
 import { adoptPractices, countPracticeHours, PRACTICE_NAMES, type PracticeName } from "./practices.js";
 
 /**
- * Describes the outages from outside a candidate's cluster, under every combination of practices. Undefined if the plan counts none.
- * @param changes the candidate's changes to the question.
- * @param cluster the scenario that they make, without the environment.
+ * Computes the outages from outside a candidate's cluster, under every combination of practices. Returns undefined if
+ * the plan counts none.
+ * @param changes the candidate's changes to the request.
+ * @param cluster the resulting scenario, without the environment.
  */
 export function describeExposure(asked: Asked, changes: Document, cluster: Scenario): Exposure | undefined {
   const { environment, needs, base } = asked;
@@ -39,7 +40,7 @@ export function describeExposure(asked: Asked, changes: Document, cluster: Scena
       const others = listSubsets(open).slice(1);
       const all = [today, ...others.flatMap((practices) => describe(practices) ?? [])];
       const byPrice = all.toSorted((a, b) => sumHours(a) - sumHours(b) || a.unavailability - b.unavailability);
-      // Credits depend on how often outages happen as well as on their sum, so no combination can be ruled out for them.
+      // SLA credits depend on the frequency of outages as well as their total, so no combination can be ruled out.
       return { name, adopted: today, all, efficient: base.slaCredit ? byPrice : byPrice.filter(isEfficient) };
     });
   });
@@ -48,7 +49,10 @@ export function describeExposure(asked: Asked, changes: Document, cluster: Scena
 const isEfficient = (set: PracticeSet, index: number, byPrice: readonly PracticeSet[]): boolean =>
   byPrice.slice(0, index).every((cheaper) => set.unavailability < cheaper.unavailability || set.paid < cheaper.paid);
 
-/** Describes a candidate's outages in an environment if its team adopts these practices; undefined if the scenario does not allow them. */
+/**
+ * Computes a candidate's outages in an environment if its team adopts these practices; undefined if the scenario does
+ * not allow them.
+ */
 export function describePractices(
   asked: Asked,
   changes: Document,
@@ -68,7 +72,7 @@ export function describePractices(
   };
   const disruptions = asked.document.disruptions as readonly { readonly kind: string }[] | undefined;
   if ("problems" in scenario || checkChanges({ ...team, disruptions }).length > 0) return undefined;
-  // Rebuilding these few outages is far quicker than reading the scenario again for each combination.
+  // Rebuilding these few outages is much faster than parsing the scenario again for each combination.
   const modeledOutages = scenario.environment.modeledOutages.map((one) => {
     const kind = TYPICAL_KINDS.find((typical) => typical === one.origin);
     return kind ? calibrateOutage(buildTypicalOutage(kind, team, presets), scenario.environment.calibration) : one;

@@ -4,7 +4,7 @@ import type { Document } from "../document.js";
 import type { Outage } from "./outageCosts.js";
 import type { PracticeName } from "./practices.js";
 
-/** One way for the team to work, and the outages that the environment then causes. */
+/** A combination of operating practices, and the outages that the environment causes under it. */
 export interface PracticeSet {
   /** The practices that are adopted beyond today's. */
   readonly practices: readonly PracticeName[];
@@ -13,32 +13,35 @@ export interface PracticeSet {
   /** The scenario keys `changes:` and `practices:` that describe it. */
   readonly keys: Document;
   readonly outages: readonly Outage[];
-  /** The share of time in which any of these outages is going on. */
+  /** The fraction of time in which any of these outages is in progress. */
   readonly unavailability: number;
-  /** The same share weighted by the price of downtime, as in `Measured.paid`. */
+  /** `unavailability` weighted by the cost of downtime, as in `CandidateMetrics.costWeighted`. */
   readonly paid: number;
 }
 
-/** The staff hours a year that a set of practices takes. */
+/** Sums the staff hours per year that a set of practices takes. */
 export const sumHours = ({ hours }: PracticeSet): number => hours.reduce((sum, one) => sum + one, 0);
 
-/** What the environment does to one candidate. */
+/** The outages that the environment causes for one candidate, under each combination of practices. */
 export interface Exposure {
   /** Undefined if no environment is assumed, so that the only outages are the bad releases of `changes:`. */
   readonly name: EnvironmentName | undefined;
-  /** How the team works with this candidate. */
+  /** The practices chosen for this candidate. */
   readonly adopted: PracticeSet;
-  /** Every combination of the practices that would help, today's way of working first. */
+  /** Every combination of the practices that would help, the current practices first. */
   readonly all: readonly PracticeSet[];
-  /** The combinations that no other beats on both price and downtime, cheapest first. */
+  /** The Pareto-efficient combinations in price and downtime, cheapest first. */
   readonly efficient: readonly PracticeSet[];
 }
 
 /** The outages from outside the cluster that a plan adds to its candidates. */
 export interface PlanEnvironment {
-  /** `typical`: that of each candidate's prices. Undefined: none, but the question has `changes:`. */
+  /**
+   * `typical` selects the environment by each candidate's prices. Undefined if there is no environment but the request
+   * has `changes:`.
+   */
   readonly name: Exclude<EnvironmentName, "none"> | "typical" | undefined;
-  /** Exposures found so far. Most candidates share one. */
+  /** Cache of exposures. Most candidates share one. */
   readonly exposures: Map<string, Exposure>;
   /** One object for all equal disruptions, so that their distributions are integrated once. */
   readonly disruptions: Map<string, DisruptionSpec>;

@@ -6,8 +6,8 @@ import { listCauses } from "./causes.js";
 import { listVariants } from "./variants.js";
 
 /**
- * Explains, as the end of a sentence, that the environment alone takes more downtime than an availability target allows, whatever the
- * cluster. Undefined if it does not.
+ * Returns a clause that explains that the environment alone causes more downtime than the availability target allows,
+ * whatever the cluster. Undefined if it does not.
  */
 export function explainEnvironmentLimit({ candidates }: Market, { objectives }: Terms): string | undefined {
   const allowed = 1 - (objectives.availability ?? 0);

@@ -13,9 +13,9 @@ import { labelPractice, PRACTICE_NAMES } from "./practices.js";
 import { withPractices } from "./variants.js";
 
 /**
- * Weighs practices against hardware: what each measure costs and saves when everything else is as recommended. Null where no practice
- * could make a difference and the nodes cannot be spread.
- * @param considered all clusters of the search, of which the market may be a shortlist.
+ * Compares practices with hardware: what each improvement costs and saves if everything else is as recommended. Returns
+ * null if no practice could make a difference and the nodes cannot be spread.
+ * @param considered all clusters of the search; the candidate set may be only a shortlist of them.
  */
 export function weighMeasures(
   asked: Asked,
@@ -54,14 +54,14 @@ export function weighMeasures(
   return { rows, conclusion: compareCanary(rows, chosen.scenario.prices.currency) };
 }
 
-/** How unlike two clusters are, apart from their size. */
+/** Scores how much two clusters differ, apart from their size. */
 function countDifferences(one: Candidate, other: Candidate): number {
   const [own, others] = [one, other].map(({ settings }) => settings?.split(", ") ?? []);
   const settings = own!.length + others!.length - 2 * own!.filter((words) => others!.includes(words)).length;
   return 100 * Number(one.architecture !== other.architecture) + settings;
 }
 
-/** Of clusters under the same repair contract, the one that is nearest to `cluster` in design and size. */
+/** Finds the cluster with the same repair contract that is nearest to `cluster` in design and size. */
 function findNearest(clusters: readonly Candidate[], cluster: Candidate): Candidate | undefined {
   const distance = (one: Candidate): number =>
     countDifferences(one, cluster) + 10 * Math.min(9, Math.abs(one.nodes - cluster.nodes));
@@ -73,14 +73,14 @@ function findNearest(clusters: readonly Candidate[], cluster: Candidate): Candid
     .sort((a, b) => distance(a) - distance(b) || a.infrastructure - b.infrastructure)[0];
 }
 
-/** The same cluster in one zone if it is spread over several, and spread if it is not. */
+/** Finds the single-zone counterpart of a spread cluster, or the spread counterpart of a single-zone one. */
 const findSpreadTwin = (considered: readonly Candidate[], cluster: Candidate): Candidate | undefined =>
   findNearest(
     considered.filter(({ isSpread }) => !isSpread !== !cluster.isSpread),
     cluster,
   );
 
-/** The same cluster with one more node, or two for a quorum; for a single machine, the cheapest pair. */
+/** Finds the cluster with one more node, or two more for a quorum; for a single machine, the cheapest pair. */
 function findLarger(asked: Asked, considered: readonly Candidate[], cluster: Candidate): Candidate | undefined {
   const architecture =
     cluster.nodes === 1
@@ -120,11 +120,14 @@ function labelNodes({ nodes, copies }: Candidate, larger: Candidate): string {
   return copies > 1 ? `${label} for each service` : label;
 }
 
-/** A saving of less than a second a year is none. */
+/** Formats seconds of downtime saved per year. Less than a second is shown as "nothing". */
 export const formatSaving = (seconds: number): string =>
   seconds < 1 ? "nothing" : formatDuration(Math.min(seconds, YEAR));
 
-/** Says whether canary releases or more nodes save more downtime, if the same one is ahead both in all and for its price. */
+/**
+ * Says whether canary releases or more nodes save more downtime, provided that the same one wins both in total and per
+ * unit of cost.
+ */
 function compareCanary(rows: readonly Measure[], currency: string): string | null {
   const [canary, node] = ["canary", "node"].map((name) => rows.find(({ measure }) => measure === name));
   if (!canary || !node) return null;

@@ -10,27 +10,36 @@ import { type DowntimeCost, dearerBy } from "../../scenario/prices/growingCost.j
 import { creditFor, type SlaCredit } from "../../scenario/prices/slaCredit.js";
 import type { Scenario } from "../../scenario/scenario.js";
 
-/** Outages of the whole service that arrive as a Poisson process, whatever the cluster does. */
+/** Outages of the whole service that arrive as a Poisson process, independently of the cluster. */
 export interface Outage {
   readonly cause: string;
   readonly perYear: number;
   readonly unavailability: number;
-  /** The same outages as a part of a cluster model. Each lasts `found` plus `mended`. */
+  /**
+   * The disruption that represents these outages in a cluster model. Each lasts `found` (detection) plus `mended`
+   * (repair).
+   */
   readonly disruption: DisruptionSpec;
 }
 
-/** The share of time in which at least one of two independent things is down. */
+/** Returns the fraction of time in which at least one of two independent components is down. */
 export const combineUnavailability = (one: number, other: number): number => one + other - one * other;
 
 const buildDuration = remembered(({ found, mended }: DisruptionSpec): Law => inTurn([found, mended]), new WeakMap());
 
 const survival = (duration: Law, seconds: number): number => exp(-duration.cumulativeHazard(seconds));
 
-/** The ratio of neighboring points at which a tail is integrated, and the share of the mean below which its rest is ignored. */
+/**
+ * The ratio between neighboring grid points of a tail integral, and the fraction of the mean below which the remaining
+ * tail is ignored.
+ */
 const TAIL_RATIO = 1.02;
 const NEGLIGIBLE = 1e-6;
 
-/** The mean time that a duration lasts beyond `after` > 0 seconds: the integral of its survival function, on a logarithmic grid. */
+/**
+ * Returns the expected time by which a duration exceeds `after` > 0 seconds: the integral of its survival function, on
+ * a logarithmic grid.
+ */
 function integrateTail(duration: Law, after: number): number {
   let sum = 0;
   for (let from = after; ; from *= TAIL_RATIO) {
@@ -46,7 +55,7 @@ const rememberTails = remembered(
   new WeakMap(),
 );
 
-/** Money a year that outages cost beyond the price of their first second, where the price rises with their duration. */
+/** Returns the annual surcharge for long outages, where the cost per second rises with their duration. */
 export function priceLongOutages(outages: readonly Outage[], { perSecond, later = [] }: DowntimeCost): number {
   return later.reduce((total, { after, perSecond: price }, i) => {
     const secondsBeyond = outages.reduce((sum, one) => sum + one.perYear * rememberTails(one.disruption)(after), 0);
@@ -58,8 +67,8 @@ export function priceLongOutages(outages: readonly Outage[], { perSecond, later 
 const STEPS = 100;
 
 /**
- * For each j from 0 to STEPS, the mean number of outages in a period of which more than (j + ½) steps lie in that period, at one outage a
- * year. An outage that crosses the end of a period counts on both sides.
+ * For each j from 0 to `STEPS`, returns the mean number of outages in a period of which more than (j + ½) steps lie in
+ * that period, at one outage per year. An outage that crosses the end of a period counts on both sides.
  */
 function countOutagesBeyond(duration: Law, period: number, allowed: number): Float64Array {
   const step = allowed / STEPS;
@@ -72,7 +81,10 @@ function countOutagesBeyond(duration: Law, period: number, allowed: number): Flo
   });
 }
 
-/** The probability that outages with these counts add up to more than is allowed, by Panjer's recursion (ASTIN Bulletin 12, 1981). */
+/**
+ * Returns the probability that outages with these counts add up to more than the SLA allows, by Panjer's recursion
+ * (ASTIN Bulletin 12, 1981).
+ */
 function computeMissProbability(counts: readonly Float64Array[]): number {
   const beyond = Float64Array.from({ length: STEPS + 1 }, (_, j) => counts.reduce((sum, one) => sum + one[j]!, 0));
   const mass = new Float64Array(STEPS + 1);
@@ -93,12 +105,12 @@ const rememberCounts = remembered(
   new WeakMap(),
 );
 
-/** How often a cluster is down by itself, and for what share of the time. */
+/** The outage rate and unavailability of a cluster without its environment. */
 type OwnOutages = Pick<Outage, "perYear" | "unavailability">;
 
 /**
- * Money a year that outages add to the SLA credits that a cluster already causes. A period is credited once, so the two do not simply
- * add up; to find their overlap, the cluster's own outages are taken to be exponential.
+ * Returns what outages add per year to the SLA credits that a cluster already causes. A period is credited once, so the
+ * two do not simply add up; to find their overlap, the cluster's own outage durations are assumed to be exponential.
  */
 export function priceAddedCredits(outages: readonly Outage[], sla: SlaCredit, own?: OwnOutages): number {
   const { fee, period, steps } = sla;
@@ -116,7 +128,7 @@ export function priceAddedCredits(outages: readonly Outage[], sla: SlaCredit, ow
   }, 0);
 }
 
-/** Draws one year of outages, and returns its seconds of downtime and what they cost. */
+/** Samples one year of outages, and returns its seconds of downtime and their cost. */
 export function sampleYear(
   outages: readonly Outage[],
   { downtimeCost, slaCredit }: Pick<Scenario, "downtimeCost" | "slaCredit">,

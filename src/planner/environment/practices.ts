@@ -27,7 +27,7 @@ const TAGS: Readonly<Record<PracticeName, string>> = {
   "dependency-fallbacks": "fallbacks",
 };
 
-/** What these practices add to a candidate's id: "/canary+rollback". */
+/** Returns the suffix that practices add to a candidate's id: "/canary+rollback". */
 export function tagPractices(names: readonly string[]): string {
   if (names.length === 0) return "";
   return names.length === PRACTICE_NAMES.length
@@ -35,7 +35,7 @@ export function tagPractices(names: readonly string[]): string {
     : `/${names.map((name) => TAGS[name as PracticeName]).join("+")}`;
 }
 
-/** The name of a practice in a sentence. */
+/** Returns the name of a practice for use in a sentence. */
 export const labelPractice = (name: string): string => LABELS[name as PracticeName] ?? name;
 
 /** Joins phrases as "a, b and c". */
@@ -45,7 +45,9 @@ export const joinWithAnd = (phrases: readonly string[]): string =>
 /** Lists practices in a sentence: "canary releases and on-call". */
 export const formatPractices = (names: readonly string[]): string => joinWithAnd(names.map(labelPractice));
 
-/** Returns the keys `changes:` and `practices:` of a team that works as in `document` and adopts these practices as well. */
+/**
+ * Returns the keys `changes:` and `practices:` for a team that works as in `document` and also adopts these practices.
+ */
 export function adoptPractices(document: Document, names: readonly PracticeName[], presets: Defaults): Document {
   const changes = {
     ...block(document.changes),
@@ -62,6 +64,6 @@ export function adoptPractices(document: Document, names: readonly PracticeName[
   };
 }
 
-/** The staff hours a year that a practice takes, for the whole team. */
+/** Returns the staff hours per year that a practice takes, for the whole team. */
 export const countPracticeHours = (name: PracticeName, presets: Defaults): number =>
   presets.count(`hours a year for ${LABELS[name]}`, `settings.practices.${name}.hours`);

@@ -14,11 +14,11 @@ import { describePractices } from "./describeExposure.js";
 import { sumHours } from "./exposure.js";
 import { adoptPractices, countPracticeHours } from "./practices.js";
 
-/** The environment that a candidate is in, or else the typical one of its prices. */
+/** Returns a candidate's environment, or else the one that is typical of its prices. */
 export const nameSurroundings = ({ exposure, scenario }: Candidate): EnvironmentName =>
   exposure?.name ?? findTypical(scenario.prices.name);
 
-/** Says which environment a plan assumed and what it adds to a candidate, or what a typical one would add. */
+/** Summarizes which environment a plan assumed and what it adds to a candidate, or what a typical one would add. */
 export function summarizeEnvironment(asked: Asked, candidate: Candidate, isRecommended: boolean): EnvironmentSummary {
   const { exposure, changes, practices = [] } = candidate;
   const name = nameSurroundings(candidate);
@@ -47,7 +47,7 @@ export function summarizeEnvironment(asked: Asked, candidate: Candidate, isRecom
   };
 }
 
-/** The notes on what a plan's figures mean in an environment. */
+/** Returns notes on how to read a plan's metrics when an environment is included. */
 export function explainEnvironment({ exposure, scenario }: Candidate): string[] {
   if (!exposure) return [];
   const { rangeFactor } = scenario.environment;
@@ -75,7 +75,7 @@ export function writeEnvironment(scenario: Document, { exposure, copies }: Candi
   };
 }
 
-/** The presets behind the environment's outages and the practices of a candidate. */
+/** Lists the presets behind a candidate's practices and its environment's outages. */
 export function listEnvironmentAssumptions(asked: Asked, candidate: Candidate): Assumption[] {
   const { exposure, changes, scenario } = candidate;
   if (!exposure) return [];

@@ -10,8 +10,8 @@ import { planPresets } from "../settings/planPresets.js";
 import { nameEnvironment } from "./assumeEnvironment.js";
 
 /**
- * Writes out the zones that the environment puts inside each of several sites. The loss of one is no outage of the whole service, since
- * another site can take over, so they have to be part of a candidate's cluster. Returns the changes to the scenario.
+ * Returns the scenario changes that spell out the zones that the environment puts inside each of several sites. Another
+ * site can take over from a lost zone, so these zones must be part of the candidate's cluster model.
  */
 export function describeZonesOfSites(asked: Asked, design: Traits, nodes: number, changes: Document): Document {
   const name = nameEnvironment(asked, asked.base.prices.name);
@@ -23,8 +23,8 @@ export function describeZonesOfSites(asked: Asked, design: Traits, nodes: number
 }
 
 /**
- * Charges staff hours for each further zone or region of a cloud that the plan itself adds. Elsewhere the price list has a line or a rack
- * for it, and a design with two sites has hours of its own.
+ * Charges staff hours for each additional cloud zone or region that the plan itself adds. On premises the price list
+ * has a WAN link or a rack for that, and a two-site design has its own hours.
  */
 export function addUpkeep(asked: Asked, design: Traits, placement: Placement): Placement {
   const [first, ...further] = (placement.changes.sites ?? []) as readonly WrittenDomain[];
@@ -39,7 +39,7 @@ export function addUpkeep(asked: Asked, design: Traits, placement: Placement): P
   return { ...placement, changes: { ...placement.changes, staffHours } };
 }
 
-/** The environment names its domains with a slash, which a scenario may not. */
+/** The environment's domain names contain a slash, which a scenario does not allow. */
 const makeWritable = ({ name, inside, ...domain }: WrittenDomain): WrittenDomain => ({
   name: name.split("/").toReversed().join(" of "),
   ...omitUndefined(domain),

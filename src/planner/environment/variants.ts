@@ -10,11 +10,11 @@ import { type PracticeSet, sumHours } from "./exposure.js";
 import { tagPractices } from "./practices.js";
 
 /*
- * Practices change the environment's outages and leave the cluster alone. So a market lists each cluster once, and the practices are
- * chosen for it anew under any terms. A cluster with its practices decided is a variant.
+ * Practices change the environment's outages but not the cluster. So a candidate set lists each cluster once, and
+ * practices are chosen for it anew under any requirements. A cluster with its practices decided is a variant.
  */
 
-/** Money a year for a set of practices. All copies of a candidate share one team. */
+/** Returns the annual cost of a set of practices. All copies of a candidate share one team. */
 const pricePractices = ({ scenario }: Candidate, set: PracticeSet): number =>
   sumHours(set) * (scenario.prices.items.staffHour?.amount ?? 0);
 
@@ -34,7 +34,7 @@ const rememberVariants = remembered(
   new WeakMap(),
 );
 
-/** The variant of a candidate's cluster with these practices, apart from any that would not help it. */
+/** Returns the variant of a candidate's cluster with these practices, omitting any that would not help it. */
 export function withPractices(candidate: Candidate, practices: Candidate["practices"] = []): Candidate {
   const cluster = findCluster(candidate);
   if (!cluster.exposure) return cluster;
@@ -42,21 +42,24 @@ export function withPractices(candidate: Candidate, practices: Candidate["practi
   return rememberVariants(cluster)(set);
 }
 
-/** The variants of a cluster that could be the best under some terms, cheapest first; only itself if nothing is left to choose. */
+/**
+ * Lists the variants of a cluster that could be the best under some requirements, cheapest first. Returns just the
+ * candidate if there is nothing left to choose.
+ */
 export function listVariants(candidate: Candidate): Candidate[] {
   const { exposure, cluster } = candidate;
   return exposure && !cluster ? exposure.efficient.map(rememberVariants(candidate)) : [candidate];
 }
 
-/** Money a year that a variant costs even if its cluster never fails. */
+/** Returns the annual cost of a variant if its cluster never fails. */
 export const priceWithoutFailures = ({ infrastructure, exposure }: Candidate, { downtimeCost }: Terms): number =>
   infrastructure + (exposure ? exposure.adopted.paid * YEAR * downtimeCost : 0);
 
-/** The part of a variant's total cost that is due to its practices and to the environment's outages. */
+/** Returns the part of a variant's total cost that is due to its practices and to the environment's outages. */
 export const priceEnvironment = (candidate: Candidate, terms: Terms): number =>
   priceWithoutFailures(candidate, terms) - findCluster(candidate).infrastructure;
 
-/** The variants that stay within the budget, or the cheapest if none does. */
+/** Lists the variants within the budget, or the cheapest if none is. */
 function listAffordableVariants(candidate: Candidate, { objectives }: Terms): Candidate[] {
   const { budget: limit } = objectives;
   return listVariants(candidate).filter(
@@ -64,17 +67,19 @@ function listAffordableVariants(candidate: Candidate, { objectives }: Terms): Ca
   );
 }
 
-/** The affordable variant of a cluster that has the least downtime. */
+/** Finds the affordable variant of a cluster with the least downtime. */
 export const findStrongestVariant = (candidate: Candidate, terms: Terms): Candidate =>
   minBy(listAffordableVariants(candidate, terms), (one) => one.exposure!.adopted.unavailability);
 
-/** The affordable variants in which the environment alone does not break the availability target. */
+/** Lists the affordable variants in which the environment alone does not violate the availability target. */
 export const listPlausibleVariants = (candidate: Candidate, terms: Terms): Candidate[] =>
   listAffordableVariants(candidate, terms).filter(
     ({ exposure }) => !exposure || exposure.adopted.unavailability <= 1 - (terms.objectives.availability ?? 0),
   );
 
-/** A lower bound on the total cost of a candidate with the practices that are chosen for it. It takes no solution or simulation. */
+/**
+ * Returns a lower bound on the total cost of a candidate with its chosen practices, without solving or simulating it.
+ */
 export function boundTotalCost(candidate: Candidate, terms: Terms): number {
   const plausible = listPlausibleVariants(candidate, terms);
   const variants = plausible.length > 0 ? plausible : [findStrongestVariant(candidate, terms)];
@@ -82,8 +87,8 @@ export function boundTotalCost(candidate: Candidate, terms: Terms): number {
 }
 
 /**
- * Chooses the practices for a cluster: those with the least total cost that meet the objectives that practices affect. If none do, it
- * returns the affordable variant with the least downtime, which shows how near the cluster can come.
+ * Chooses the practices for a cluster: those with the lowest total cost that meet the objectives that practices affect.
+ * If none do, it returns the affordable variant with the least downtime, which shows how close the cluster can come.
  */
 export function choosePractices(gauge: Gauge, candidate: Candidate, terms: Terms): Candidate {
   const affordable = listAffordableVariants(candidate, terms);
@@ -93,7 +98,7 @@ export function choosePractices(gauge: Gauge, candidate: Candidate, terms: Terms
     dataLossCost: undefined,
   }));
   const isEnough = (one: Candidate): boolean => affected.every((alone) => judge(gauge, one, alone, "short").feasible);
-  // A deadline takes a simulation for each variant, so the strongest is tried first.
+  // A deadline requires a simulation for each variant, so the most available one is tried first.
   const strongest = findStrongestVariant(candidate, terms);
   if (!isEnough(strongest)) return strongest;
   return affordable

@@ -11,7 +11,10 @@ import { combineUnavailability, type Outage, priceAddedCredits, sampleYear } fro
 import type { Measured } from "./measured.js";
 import type { AddedYear } from "./years.js";
 
-/** Adds the environment's outages to the figures of a cluster. They are independent of it, so their share has a closed form. */
+/**
+ * Adds the environment's outages to the metrics of a cluster. They are independent of it, so their contribution has a
+ * closed form.
+ */
 export function addEnvironment(cluster: Measured, { scenario, design }: Candidate, set: PracticeSet): Measured {
   const { outages, unavailability: added } = set;
   const widen = ({ mean, low, high, level }: Estimate): Estimate => ({
@@ -53,14 +56,14 @@ export function addEnvironment(cluster: Measured, { scenario, design }: Candidat
   };
 }
 
-/** Builds a candidate's model with the environment's outages in it, for what has no closed form: whether work is done in time. */
+/** Builds a candidate's model including the environment's outages, for deadlines, which have no closed form. */
 export function modelEnvironment({ scenario, architecture }: Candidate, { outages }: PracticeSet): Question {
   const disruptions = [...(scenario.spec.disruptions ?? []), ...outages.map(({ disruption }) => disruption)];
   const spec = { ...scenario.spec, disruptions };
   return { scenario: { ...scenario, spec }, design: designNamed(architecture, spec) };
 }
 
-/** Returns a function that draws one year after another of the environment's outages. */
+/** Returns a function that samples successive years of the environment's outages. */
 export function drawEnvironmentYears({ scenario }: Candidate, { outages }: PracticeSet): () => AddedYear {
   const stream = new Streams(masterKey(scenario.seed), ["plan/environment"]).of(0);
   return () => sampleYear(outages, scenario, stream);

@@ -11,64 +11,67 @@ import type { Candidate } from "../candidates/candidates.js";
 import { type Effort, knownOf } from "./known.js";
 import { cautious, type Gauge, type Measured } from "./measure.js";
 
-/** What a candidate is held to, and what its outages cost. */
+/** The objectives that a candidate must meet, and the prices of its outages. */
 export interface Terms {
   readonly objectives: Objectives & AskedElsewhere;
-  /** Money for the first second that costs anything, with all services down; 0 when nobody says. */
+  /** Cost per second with all services down, at the first nonzero rate; 0 if unspecified. */
   readonly downtimeCost: number;
-  /** Whether customers are paid back what the scenarios of the candidates promise. */
+  /** Whether the SLA credits in the candidates' scenarios count toward the cost. */
   readonly slaCredit: boolean;
-  /** Money a second of lost data. */
+  /** Cost per second of lost data. */
   readonly dataLossCost?: number | undefined;
 }
 
-/** The objectives that are asked. */
+/** Lists the objectives that the requirements state. */
 export const stated = ({ objectives }: Terms): ObjectiveName[] =>
   OBJECTIVE_NAMES.filter((name) => objectives[name] !== undefined);
 
-/** The terms with another value of one of the objectives; undefined: without it. */
+/** Returns the requirements with a new value for one objective; undefined removes it. */
 export const asking = (terms: Terms, name: ObjectiveName, value: unknown): Terms => ({
   ...terms,
   objectives: { ...terms.objectives, [name]: value },
 });
 
+/** Returns the requirements without one objective. */
 export const without = (terms: Terms, name: ObjectiveName): Terms => asking(terms, name, undefined);
 
-/** The terms with one of the objectives alone. */
+/** Returns the requirements with all objectives but one removed. */
 export const only = (terms: Terms, name: ObjectiveName): Terms =>
   stated(terms)
     .filter((other) => other !== name)
     .reduce(without, terms);
 
-/** What a candidate misses of one objective. */
+/** A shortfall, with the objective that it concerns. */
 export interface Missed extends Miss {
   readonly objective: ObjectiveName;
 }
 
-/** A candidate held to terms. */
+/** The outcome of checking a candidate against the requirements. */
 export interface Judgement {
   readonly candidate: Candidate;
   readonly measured: Measured;
   readonly feasible: boolean;
-  /** True when it is not feasible only because something is too close to tell. */
+  /** True if it is infeasible only because a verdict is inconclusive. */
   readonly unclear: boolean;
   readonly misses: readonly Missed[];
-  /** What was found of each objective; of those that take simulated years only where nothing else is missed. */
+  /** The assessment of each objective. Those that need simulated years are present only if nothing else is missed. */
   readonly found: Readonly<Partial<Record<ObjectiveName, Judged>>>;
 }
 
-/** Money a year. */
+/** A candidate's cost per year, by component. */
 export interface Price {
   readonly infrastructure: number;
   readonly outage: Interval;
-  /** What customers are paid back; null where nothing is promised. */
+  /** SLA credits paid to customers; null without an SLA. */
   readonly credits: Interval | null;
-  /** Null when losing data has no price. */
+  /** Null if data loss is not priced. */
   readonly dataLoss: number | null;
   readonly total: Interval;
 }
 
-/** Holds a candidate to the terms: the cheap tests first, and a simulation only if those are passed. */
+/**
+ * Checks a candidate against the requirements. The cheap checks come first, and a simulation runs only if they pass.
+ */
 export function judge(gauge: Gauge, candidate: Candidate, terms: Terms, effort: Effort): Judgement {
   const known = knownOf(gauge, candidate, effort);
   const misses = misfits(candidate, terms);
@@ -93,13 +96,16 @@ export function judge(gauge: Gauge, candidate: Candidate, terms: Terms, effort: 
   };
 }
 
-/** Each objective that is asked by itself, looked at closely. */
+/** Assesses every stated objective thoroughly, even if others are missed. */
 export function heldTo(gauge: Gauge, candidate: Candidate, terms: Terms): Judged[] {
   const known = knownOf(gauge, candidate, "thorough");
   return stated(terms).map((name) => objectiveNamed(name).judge(terms.objectives[name], known, terms.objectives));
 }
 
-/** What a candidate misses whatever happens to it, the money first. */
+/**
+ * Lists the objectives that a candidate misses by construction, without solving or simulating it. The budget comes
+ * first.
+ */
 export function misfits(candidate: Candidate, terms: Terms): Missed[] {
   const { objectives, dataLossCost } = terms;
   const found = stated(terms)
@@ -112,14 +118,14 @@ export function misfits(candidate: Candidate, terms: Terms): Missed[] {
       const text = objective.unfit?.(asked, candidate, objectives);
       return text === undefined ? [] : [{ objective: name, text }];
     });
-  // What lost data costs cannot be said where nothing tells how much is lost.
+  // Data loss cannot be priced if there is no copy from which to tell how much is lost.
   const lost = dataLossCost === undefined ? undefined : withoutCopy(candidate);
   return !lost || found.some(({ text }) => text === lost.text)
     ? found
     : [...found, { objective: "rpo", text: lost.text }];
 }
 
-/** What a candidate costs under the terms. One service of N down costs an Nth of all being down. */
+/** Computes a candidate's annual cost from its metrics. An outage of one of N services costs 1/N of a full outage. */
 export function priceOf(candidate: Candidate, measured: Measured, terms: Terms): Price {
   const { downtimeCost, dataLossCost } = terms;
   const dataLoss =
@@ -130,9 +136,9 @@ export function priceOf(candidate: Candidate, measured: Measured, terms: Terms):
   return { infrastructure: candidate.infrastructure, outage, credits, dataLoss, total };
 }
 
-/** Seconds of writes that an incident loses on average. */
+/** Returns the mean seconds of writes lost per incident. */
 function meanLoss({ scenario: { spec }, design }: Candidate, { dataLosses }: Measured): number {
-  // What a job loses is time, and counted as such.
+  // A job loses time rather than data, which is counted separately.
   if (design.recoveryPoint === "checkpoint") return 0;
   if (design.recoveryPoint === "copy" && spec.replication?.lag)
     return lossPerIncident(promoted(spec, dataLosses)).mean.mean!;

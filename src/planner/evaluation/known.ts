@@ -11,14 +11,14 @@ import type { Gauge } from "./measure.js";
 import { MOST_LOOKS } from "./years.js";
 
 /**
- * How many years a candidate is looked at in before an objective is given up as too close to tell: "thorough" takes all there
- * are, "short" the fewer ones among them. Where both tell, they say the same.
+ * How many simulation stages are run before a verdict is left inconclusive. "thorough" runs all of them and "short"
+ * only the first few. If both are conclusive, they agree.
  */
 export type Effort = "short" | "thorough";
 
 const LOOKS: Readonly<Record<Effort, number>> = { short: 2, thorough: MOST_LOOKS };
 
-/** All that objectives may ask of a candidate; single years are simulated once one does. */
+/** Provides everything that objectives may query about a candidate. Individual years are simulated only on demand. */
 export function knownOf(gauge: Gauge, candidate: Candidate, effort: Effort): Known {
   const measured = gauge.measure(candidate);
   const { incidents, dataLosses, splits, figures, approximated } = measured;
@@ -29,7 +29,7 @@ export function knownOf(gauge: Gauge, candidate: Candidate, effort: Effort): Kno
 
   function recovery(time: OneTime, compliance: Compliance): Recovery {
     if (isAbsent(design.model, time)) return { time, kept: UNKNOWN_SHARE, verdict: "undecided" };
-    // What the downtime alone says: so many recoveries a year may take longer, and no more.
+    // Downtime alone bounds the number of late recoveries per year (Markov's inequality).
     const longer = tooLongAtMost(unavailability.high, time.seconds, approximated);
     const tests = typeof compliance === "number" ? rarest(time) : 1;
     const low = longer === 0 ? 1 : Math.max(0, 1 - longer / tests);
@@ -49,12 +49,12 @@ export function knownOf(gauge: Gauge, candidate: Candidate, effort: Effort): Kno
     return { time, kept: estimate, ...weighed };
   }
 
-  /** How often, at least, disruptions of the class strike, or of the rarest of all, a year. */
+  /** A lower bound on the annual rate of disruptions of the class, or of the rarest class. */
   const rarest = ({ of }: OneTime): number =>
     Math.min(
       ...(of === undefined ? classesIn(design.model) : [of])
         .map((one) => incidents(one))
-        // A class that was not seen may still occur: its lower bound of 0 leaves the verdict to a simulation.
+        // A class that was not observed may still occur: its lower bound of 0 leaves the verdict to a simulation.
         .filter(({ low, high }) => low > 0 || (of !== undefined && high > 0))
         .map(({ low }) => low),
     );

@@ -23,38 +23,51 @@ import { AVAILABILITY_LOOK, type BadYear, MOST_LOOKS, Years } from "./years.js";
 
 export type { Measured };
 
-/** Looks at candidates; what it has once seen it remembers. Whether one is solved may depend on those before it (`Solver`), nothing else does. */
+/**
+ * Measures candidates and caches the results. Results do not depend on the order of calls, except for whether a
+ * candidate is solved or simulated (see `CandidateSolver`).
+ */
 export interface Gauge {
-  /** @param next those that may be measured after it. */
+  /**
+   * Returns a candidate's metrics.
+   * @param next lists the candidates that may be measured after it, for prefetching.
+   */
   measure(candidate: Candidate, next?: () => readonly Candidate[]): Measured;
   /**
-   * Checks downtime that was solved with exponential distributions in place of others against a simulation, once. If it lies outside the
-   * simulation's confidence interval, the simulated downtime replaces it. Returns true if `measure` gives something new from now on.
+   * Checks downtime that was solved with exponential approximations against a simulation, once per candidate. If it
+   * lies outside the simulation's confidence interval, the simulated downtime replaces it. Returns true if `measure`
+   * gives a new result from now on.
    */
   crossCheck(candidate: Candidate): boolean;
   /**
-   * How often one service keeps a recovery time, as it is asked: after which share of the disruptions, or in which share of years; by
-   * the years of this look, from 0: each has several times those of the one before, and these among them. Null when there are no more.
+   * Estimates how often one service meets a recovery time, as a fraction of disruptions or of years, depending on
+   * `compliance`. Stages count from 0; each includes the years of the previous one and has several times as many.
+   * Returns null if there is no such stage.
    */
   kept(candidate: Candidate, time: OneTime, look: number, compliance: Compliance): Estimate | null;
   /**
-   * What the scenario asks of the work itself, by the years of this look:
-   * shares of years, among others. Empty where nobody keeps account.
+   * Estimates the workload metrics, such as the fraction of years in which a deadline is met, from the years of a
+   * stage. Empty if the model does not track work.
    */
   work(candidate: Candidate, look: number): Readonly<Record<string, Estimate>>;
-  /** A bad year of all its copies, among those of this look; null for a job, which loses work besides. */
+  /**
+   * Estimates the 95th-percentile year of all copies from the years of a stage. Null for a job, which also loses work.
+   */
   badYear(candidate: Candidate, look: number): BadYear | null;
 }
 
-/** Confidence behind a verdict, unless told: a plan makes many. */
+/** The default confidence level of a verdict. It is high because a plan makes many. */
 const LEVEL = 0.99;
 
-/** @param level confidence of each interval that comes from a simulation. */
+/**
+ * Creates an evaluator with an empty cache.
+ * @param level the confidence level of each simulated interval.
+ */
 export function newGauge(level = LEVEL): Gauge {
   const measured = new Map<string, Measured>();
   const solver = new Solver(level);
 
-  /** Its figures come first: they are of the first years, however many are looked at later. */
+  /** Measure first, so that the metrics come from the first years however many are simulated later. */
   function yearsOf(candidate: Candidate): Years {
     measure(candidate);
     return solver.yearsOf(findCluster(candidate));
@@ -72,7 +85,7 @@ export function newGauge(level = LEVEL): Gauge {
 
   const modeled = new Map<string, Years>();
 
-  /** The years in which its work is accounted for: with the environment's outages, which delay it too. */
+  /** The simulated years for workload metrics. They include the environment's outages, which delay work too. */
   function simulateWork(candidate: Candidate): Years {
     const { id, exposure } = candidate;
     if (!exposure) return yearsOf(candidate);
@@ -97,10 +110,10 @@ export function newGauge(level = LEVEL): Gauge {
     return found;
   }
 
-  /** What follows from the downtime in `source`; the other figures are those of `rest`. */
+  /** Derives the downtime metrics from `source`, and takes the others from `rest`. */
   function describeDowntime(candidate: Candidate, source: Figures, rest: Figures) {
     const { unavailability } = source.perService;
-    // A solved candidate does not keep working hours, so that all hours are alike.
+    // A solved candidate has no working hours, so all hours are alike.
     const inHours = source.method === "exact" ? undefined : source.work?.availabilityInHours;
     const paid = estimatePaidShare(candidate.scenario, source);
     return {
@@ -155,10 +168,16 @@ export function newGauge(level = LEVEL): Gauge {
   };
 }
 
-/** Level at which so many verdicts are all right at once with a probability of 1 − `alpha`, however many looks each takes. */
+/**
+ * Returns the confidence level at which all of `verdicts` hold together with probability 1 − `alpha`, however many
+ * stages each takes (Bonferroni correction).
+ */
 export const levelOfEach = (verdicts: number, alpha: number): number => 1 - (2 * alpha) / (verdicts * MOST_LOOKS);
 
-/** Single outages and months are seen in a simulation, which is run where long ones cost more or customers are paid back. */
+/**
+ * Prices downtime. If long outages cost more or SLA credits are due, individual outages and months matter, so a
+ * simulation is run.
+ */
 function paidFor(
   { scenario, design }: Candidate,
   unavailability: Estimate,
@@ -176,7 +195,10 @@ function paidFor(
   return { paid, credits };
 }
 
-/** The figures to report: an approximate solution gets the confidence interval of the simulation that confirmed it. */
+/**
+ * Returns the metrics to report: an approximate solution gets the confidence interval of the simulation that confirmed
+ * it.
+ */
 export function addSimulatedInterval(measured: Measured): Measured {
   const { confirmedWithin: within, unavailability, paid } = measured;
   if (!within) return measured;
@@ -189,13 +211,13 @@ export function addSimulatedInterval(measured: Measured): Measured {
   return { ...measured, unavailability: widen(unavailability), paid: widen(paid) };
 }
 
-/** What one counts with where nothing was seen: the bound. */
+/** Returns the mean of an estimate, or its upper confidence bound if no event was observed. */
 export function cautious({ mean, high }: Estimate): number {
   return mean ?? high;
 }
 
-/** Seconds of downtime a year of one service. */
+/** Returns the seconds of downtime per year of one service. */
 export const secondsDown = ({ unavailability }: Measured): number => cautious(unavailability) * YEAR;
 
-/** The same as they are paid for. */
+/** Returns the seconds of downtime per year of one service, weighted by their cost. */
 export const secondsPaid = ({ paid }: Measured): number => cautious(paid) * YEAR;

@@ -1,32 +1,38 @@
 import type { Figures } from "../../metrics/figures.js";
 import type { Estimate, Method, Result } from "../../results/result.js";
 
-/** What a candidate does, whatever is asked of it. */
+/** The solved or simulated metrics of a candidate, independent of the requirements. */
 export interface Measured {
   readonly method: Method;
-  /** Of one service. */
+  /** Unavailability of one service. */
   readonly unavailability: Estimate;
-  /** The same as it is paid for: a second that costs twice as much as the first one that costs anything counts twice. It includes a job's lost work. */
+  /**
+   * Unavailability weighted by cost: a second that costs twice the first nonzero rate counts twice. It includes a job's
+   * lost work.
+   */
   readonly paid: Estimate;
-  /** Of an approximate solution that a simulation has confirmed: the simulation's confidence limits, as multiples of the solution. */
+  /**
+   * For an approximate solution that a simulation has confirmed, the simulation's confidence limits as multiples of the
+   * solution.
+   */
   readonly confirmedWithin?: Omit<Estimate, "mean">;
-  /** All that was found, as objectives see it: with service hours, the unavailability is that of those hours. */
+  /** All metrics as objectives see them. With service hours, the unavailability is that within those hours. */
   readonly figures: Figures;
-  /** Money a year that customers are paid back; null where nothing is promised. */
+  /** SLA credits per year; null without an SLA. */
   readonly credits: Estimate | null;
-  /** Incidents a year in which one copy loses data, by kind. */
+  /** Incidents per year of one copy, by class; `dataLosses` counts those that lose data. */
   readonly incidents: Figures["incidents"];
   readonly dataLosses: Figures["dataLosses"];
-  /** How often two write at once, a year; unknown where nobody can lose touch in the model. */
+  /** Split-brain incidents per year; unknown if the model has no partitions. */
   readonly splits: Estimate;
-  /** Seconds of its downtime a year by what began it. */
+  /** Seconds of downtime per year, by cause. */
   readonly origins: Figures["downtimeByOrigin"];
-  /** The same by what it waits for. */
+  /** Seconds of downtime per year, by recovery phase. */
   readonly phases: Figures["downtimeByPhase"];
-  /** True when the exact reading had to replace laws. */
+  /** True if the Markov solver had to replace distributions with exponential ones. */
   readonly approximated: boolean;
-  /** What people get wrong, under the objectives of the question. */
+  /** Warnings about common design mistakes, given the objectives of the request. */
   readonly warnings: Result["warnings"];
-  /** The figures of the cluster alone, where these include the environment's outages. */
+  /** The metrics of the cluster alone, if these include the environment's outages. */
   readonly cluster?: Measured;
 }

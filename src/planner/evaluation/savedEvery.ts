@@ -2,18 +2,18 @@ import { interruptionRate } from "../../solvers/markov/steadyState/interruptionR
 import { bestOf, planOf } from "../../study/work/checkpoints/savedWork.js";
 import type { Candidate } from "../candidates/candidates.js";
 
-/** How a job saves its work. Seconds. */
+/** A job's checkpoint schedule, in seconds. */
 interface Saving {
-  /** Work from one checkpoint to the next, and what would be best if any amount could be lost. */
+  /** Work between checkpoints; `optimal` is the best interval if there were no RPO. */
   readonly every: number;
   readonly best: number;
-  /** How long it runs between two interruptions. */
+  /** Mean time between interruptions. */
   readonly between: number;
-  /** How long it stands still for a checkpoint. */
+  /** How long the job stalls for each checkpoint. */
   readonly stall: number;
 }
 
-/** How often a candidate that does a job saves its work; null for a service, and for a job that saves nothing. */
+/** Returns a candidate's checkpoint schedule; null for a service and for a job without checkpoints. */
 export function savedEvery({ scenario, design }: Candidate): Saving | null {
   const { checkpoints } = scenario.spec;
   if (!checkpoints || checkpoints.every === "never") return null;

@@ -21,16 +21,22 @@ import { accountsOf } from "../../study/work/accounts.js";
 import type { Candidate } from "../candidates/candidates.js";
 import { AVAILABILITY_LOOK, Years } from "./years.js";
 
-/** Larger chains are simulated: solving them would take longer. */
+/** Larger chains are simulated, because solving them would take longer. */
 const MOST_STATES = 3_000;
 
-/** With more pods on a node, their restarts alone exceed `MOST_STATES`, and finding that out takes longer than the simulation. */
+/**
+ * With more pods on a node, their restarts alone exceed `MAX_STATES`, and finding that out takes longer than the
+ * simulation.
+ */
 const MAX_SOLVED_PODS = 10;
 
 const CAUSES = [undefined, ...COUNTED];
 const CLASSES = [undefined, ...DISRUPTION_CLASSES];
 
-/** Figures as plain data: what can be asked of them, as tables. Single years are asked of `Years`. */
+/**
+ * Converts metrics to plain data for transfer between threads: functions become tables. Per-year results come from
+ * `StagedCandidateSimulation` instead.
+ */
 const tabled = ({ solved: _, incidents, dataLosses, ...figures }: Figures) => ({
   ...figures,
   yearly: null,
@@ -47,12 +53,15 @@ const fromTables = (found: Tabled): Figures => ({
   dataLosses: (cause, of) => found.dataLosses[CAUSES.indexOf(cause)]![CLASSES.indexOf(of)]!,
 });
 
-/** A candidate, and the confidence of each interval that comes from its simulation. */
+/** A candidate's design, and the confidence level of its simulated intervals. */
 interface Subject extends Question {
   readonly level: number;
 }
 
-/** Null where the chain is too large. The mission is left out: it takes the longest, and nobody asks. */
+/**
+ * Solves the Markov chain; null if it is too large. Transient metrics are skipped, because they take the longest and
+ * plans do not use them.
+ */
 const solutionOf = task("chain", ({ scenario, design }: Subject): Tabled | null => {
   try {
     const found = exactFigures(design.model, 0, { maxStates: MOST_STATES, insight: false, onlyMeans: true });
@@ -74,11 +83,14 @@ const simulationOf = task("years", (subject: Subject) => {
   return { figures: tabled({ ...(rare ?? simulated), work: workFigures(seen, level) }), looks: years.looks };
 });
 
-/** A chain that is too large is taken to be so under every repair contract, in other places, and with whatever else adds no state. */
+/**
+ * Returns a key for the structure of a chain. If one is too large, so are those that differ only in repair contract,
+ * placement or anything else that adds no state.
+ */
 const shapeOf = ({ architecture, nodes, design: { model }, scenario: { spec } }: Candidate): string =>
   [architecture, nodes, spec.need, model.layout.size, ...model.activities.map(({ name }) => name)].join();
 
-/** Does a candidate have the design of another, at least its nodes, and every kind of activity that it has? */
+/** Whether a candidate has the architecture of another, at least as many nodes, and all its kinds of activity. */
 function isAtLeastAsLarge(one: Candidate, other: Candidate): boolean {
   const activities = new Set(one.design.model.activities.map(({ name }) => name));
   return (
@@ -89,18 +101,24 @@ function isAtLeastAsLarge(one: Candidate, other: Candidate): boolean {
   );
 }
 
-/** Do repairs wait for working hours, or maintenance for quiet ones? A Markov chain would end these hours at random moments. */
+/**
+ * Whether repairs wait for working hours, or maintenance for quiet hours. A Markov chain would end these hours at
+ * random times.
+ */
 const goesByClock = ({ design: { model }, scenario: { spec } }: Candidate): boolean =>
   (isClusterModel(model) && usesCalendar(model.cluster)) || (spec.maintenance ?? []).some((one) => one.inQuietHours);
 
-/** Is something that the cost of outages depends on missing from a solution? */
+/** Whether a solution lacks a metric that the cost of outages depends on. */
 const lacksPrice = ({ work = {} }: Tabled): boolean =>
   [work.effectiveTime, work[PRICED_DOWN]].some((one) => one?.mean === null);
 
 /** Relative half-width of the confidence interval against which an approximate solution is checked. */
 const CLOSELY = 0.07;
 
-/** Finds the figures of candidates: solves them or, where the chain is too large or would forget what matters, simulates them. */
+/**
+ * Computes the metrics of candidates by solving their Markov chains, or by simulation if a chain is too large or would
+ * misrepresent the model.
+ */
 export class Solver {
   /** By shape, whether the last chain was small enough. */
   private readonly fits = new Map<string, boolean>();
@@ -111,13 +129,13 @@ export class Solver {
 
   constructor(private readonly level: number) {}
 
-  /** These may be asked for next, in this order. */
+  /** Starts work on the candidates that may be requested next, in this order. */
   foresee(candidates: readonly Candidate[]): void {
     const shapes = new Set<string>();
     for (const one of candidates.slice(0, pool.room())) {
       const shape = shapeOf(one);
       if (!this.isWorthSolving(one)) this.simulate(one);
-      // One of a shape tells whether the others are worth it.
+      // One candidate of each shape shows whether the others are worth solving.
       else if (this.fits.get(shape) || !shapes.has(shape)) this.solve(one);
       shapes.add(shape);
     }
@@ -136,8 +154,9 @@ export class Solver {
   }
 
   /**
-   * Simulates a candidate closely enough to check the unavailability that was solved for it: by the years that are simulated anyway, if
-   * they confirm it, and otherwise by rare-event sampling. Null if neither saw enough outages.
+   * Simulates a candidate precisely enough to check its solved unavailability: with the years that are simulated
+   * anyway, if they confirm it, and otherwise by rare-event simulation. Returns null if neither observed enough
+   * outages.
    */
   simulateClosely(candidate: Candidate, solved: number): Figures | null {
     const { level } = this;
@@ -149,7 +168,7 @@ export class Solver {
     return found?.perService.unavailability.mean ? { ...found, work: workFigures(seen, level) } : null;
   }
 
-  /** Its single years, once its figures have been found. */
+  /** Returns a candidate's simulated years. Its metrics must have been computed first. */
   yearsOf(candidate: Candidate): Years {
     return yearsOf(this.subjectOf(candidate));
   }
@@ -162,7 +181,8 @@ export class Solver {
     )
       return false;
     if ((candidate.scenario.spec.pods?.perNode ?? 1) > MAX_SOLVED_PODS) return false;
-    // An environment doubles the shapes, by spreading each one out, and finding that a chain is too large takes as long as simulating it.
+    // An environment doubles the shapes by adding a spread version of each, and finding that a chain is too large takes
+    // as long as simulating it.
     if (candidate.exposure && this.tooLarge.some((other) => isAtLeastAsLarge(candidate, other))) return false;
     return this.fits.get(shapeOf(candidate)) !== false;
   }
@@ -182,10 +202,13 @@ export class Solver {
   }
 }
 
-/** Larger chains are not solved for what moves their downtime: it would take longer than the plan. */
+/** Larger chains get no sensitivity analysis, which would take longer than the plan itself. */
 const MOST_FOR_LEVERS = 10_000;
 
-/** What moves the downtime of a candidate, and what takes its service down; null where its chain is too large to say. */
+/**
+ * Computes the sensitivity of a candidate's downtime and the failures that take its service down; null if its chain is
+ * too large.
+ */
 export const leversOf = task("levers", ({ model }: Question["design"]): Insight | null => {
   try {
     return solvedInsight(model, { maxStates: worthTrying(model, MOST_FOR_LEVERS) });
@@ -195,19 +218,22 @@ export const leversOf = task("levers", ({ model }: Question["design"]): Insight 
   }
 });
 
-/** Of fewer outages the rare long ones may be missing, which make up much of the downtime. */
+/** With fewer observed outages, the rare long ones that make up much of the downtime may be missing. */
 const ENOUGH = 100;
 
-/** Were few outages seen? Where none was, there are too few to be drawn more often. */
+/**
+ * Whether a simulation observed few outages. False if it observed none, since these are too rare even for rare-event
+ * simulation.
+ */
 function areFew({ perService: { services, outagesPerYear }, simulatedYears }: Figures): boolean {
   const seen = (outagesPerYear.mean ?? 0) * services * simulatedYears;
   return seen > 0 && seen < ENOUGH;
 }
 
-/** As far as a candidate is worth: a tenth, or so many activities. */
+/** The effort that a candidate is worth: a precision of 10%, or this many events. */
 const TARGET = { replications: "auto", precision: 0.1, maxEvents: 200_000 } as const;
 
-/** Figures of a candidate whose outages are drawn more often; null where that cannot be done, or not be trusted. */
+/** Estimates a candidate's metrics by rare-event simulation. Returns null if that is not applicable or not reliable. */
 function rareFigures(
   { design: { model }, scenario }: Question,
   level: number,

@@ -9,10 +9,10 @@ import { steadyP99 } from "../../study/work/pools.js";
 import type { Asked } from "../question.js";
 
 /**
- * How busy the nodes that serve are at the most demand that a plan is for, and how soon they answer then: a steady M/M/c queue (Erlang C)
- * of requests that come by chance and take `requests.takes` on average, or, where nobody says, as long as for a node that works on one at a
- * time. Left out: the way there and back, what a write waits for a copy, caches that are cold, and the time until what a lost node served
- * is taken over. Null where nothing is said of the demand, and for a job.
+ * Computes utilization and p99 latency at the planned peak demand, from a steady-state M/M/c queue (Erlang C) with
+ * Poisson arrivals. The mean service time is `requests.takes`, or by default that of a node that handles one request at
+ * a time. Not modeled: network round trips, replication waits, cold caches and failover time. Returns null for a job,
+ * or if no demand is specified.
  */
 export function underLoadOf({ spec }: Scenario, { model }: Design): UnderLoad | null {
   if (!spec.load || spec.checkpoints || !isClusterModel(model)) return null;
@@ -29,21 +29,24 @@ export function underLoadOf({ spec }: Scenario, { model }: Design): UnderLoad | 
   return { ...of(serving), oneLost: left > 0 ? of(left) : null };
 }
 
-/** Of two nodes one alone has no majority, unless something else votes for it. */
+/** Whether one of two nodes lacks quorum on its own, which it does without a witness or tie-breaker. */
 const isHalfTooFew = ({ policy, whenLost, witness, tieBreaker }: QuorumSpec): boolean =>
   policy === "majority" && whenLost !== "ignore" && !witness && tieBreaker === undefined;
 
-/** Seconds that a node works on a request. */
+/** Returns the seconds that a node works on one request. */
 export const takesOf = ({ requests }: ClusterSpec, { capacityPerNode }: LoadSpec): number =>
   requests?.takes ?? 1 / capacityPerNode;
 
-/** Null for a queue that only grows. */
+/** Null stands for an unstable queue. */
 const finite = (seconds: number): number | null => (seconds < Number.POSITIVE_INFINITY ? seconds : null);
 
-/** Nodes so many times as many as carry the demand have no queue any more. */
+/** With this many times the nodes that carry the demand, queueing is negligible. */
 const IDLE = 10;
 
-/** The nodes that one service takes together to answer as soon as is asked; where no number does, those that carry the demand. */
+/**
+ * Counts the nodes that one service needs to meet its p99 latency target. If no number does, returns the nodes that
+ * carry the demand.
+ */
 export function quickEnough(asked: Asked): number {
   const { base, nodesPerService } = asked;
   const { load } = base.spec;

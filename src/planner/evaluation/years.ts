@@ -12,42 +12,50 @@ import { Replications } from "../../study/method/replications.js";
 import { longestRepair } from "../../study/method/warmup.js";
 import { BAD_YEAR } from "../../study/outageCost.js";
 
-/** Years of a service that are there to be looked at, look by look, and activities after which the look that is reached is the last. */
+/** The service-years simulated by each stage, and the number of events after which the current stage is the last. */
 const USUAL = { looks: [300, 3_000, 12_000, 48_000], events: 800_000 };
-/** As many looks, so that a verdict is as sure. */
+/** The same number of stages as by default, so that verdicts have the same confidence. */
 const THOROUGH = { looks: [300, 3_000, 48_000, 768_000], events: 12_800_000 };
+/** The most stages of simulated years that one verdict may use. */
 export const MOST_LOOKS = USUAL.looks.length;
-/** The look whose years tell the availability where the chain is too large. */
+/** The stage whose years estimate availability if the chain is too large. */
 export const AVAILABILITY_LOOK = 1;
 /**
  * A simulated year counts as a year of at most this many services. Services share hosts and sites, so the years of a hundred of them
  * contain far fewer rare failures than as many years of one.
  */
 const INDEPENDENT_SERVICES = 6;
-/** Every candidate meets at least this many years of the environment, the same ones, so that their bad years can be compared. */
+/**
+ * Every candidate sees at least this many years of the environment, the same ones, so that their bad years are
+ * comparable.
+ */
 const ADDED_YEARS = 3_000;
-/** Length of a replication, in whole years. */
+/** The length of a replication, a whole number of years. */
 const HORIZON = 10 * YEAR;
 
 /**
- * Years of a candidate, simulated as far as they are asked for. Of each only the longest recovery is kept: the share of
- * years without a longer one answers for every recovery time at once, and from the same years. So a longer time is never
- * kept in fewer years, and what is said at one time agrees with what is said at another.
+ * A candidate's simulated years, extended on demand in stages of growing size. Only the longest recovery of each year
+ * is stored, which gives the compliance with every RTO from the same years. So compliance is monotone in the RTO, and
+ * results for different RTOs are consistent.
  */
 export class Years {
   private readonly run: Replications;
   private readonly most: typeof USUAL;
-  /** How many times as many years of a service a look takes, because so many services share the same failures. */
+  /** The factor by which each stage is enlarged because many services share the same failures. */
   private readonly crowding: number;
-  /** Of all services together. */
+  /** Service-years simulated, over all services. */
   private years = 0;
-  /** Whatever the disruption was; then of each class. Years without a recovery are left out. */
+  /**
+   * The longest recovery of each year: first over all disruptions, then by class. Years without a recovery are omitted.
+   */
   private readonly worst: readonly number[][] = [[], ...DISRUPTION_CLASSES.map(() => [])];
-  /** Seconds down and money for outages in the same years, averaged over the services. */
+  /** Seconds of downtime and outage cost in each year, averaged over the services. */
   private readonly down: number[] = [];
   private readonly cost: number[] = [];
   readonly looks: Look[] = [];
-  /** The first looks, where another has taken them: they are simulated here only on the way to a later one. */
+  /**
+   * The first stages, if a task has already computed them. They are simulated here only on the way to a later stage.
+   */
   told: readonly Look[] = [];
 
   constructor(question: Question, level: number) {
@@ -55,14 +63,14 @@ export class Years {
     const observation = { ...accountedFor(scenario, design), horizon: HORIZON, unseenOutage: incidentOf(question) };
     this.most = scenario.needs?.thorough ? THOROUGH : USUAL;
     this.crowding = Math.max(1, design.model.services.count / INDEPENDENT_SERVICES);
-    // Carried further look by look: the number planned does not matter.
+    // The run is extended stage by stage, so the planned replication count does not matter.
     const planned = { seed: scenario.seed, replications: LEAST, precision: 1, maxEvents: 0, level, byYear: true };
     this.run = new Replications(design.model, observation, planned);
   }
 
   /**
-   * Share of the years of this look, from 0, in which no recovery, or none
-   * from disruptions of a class, took longer; null: there are no more.
+   * Estimates the fraction of a stage's years in which no recovery (of the class, if given) exceeded the RTO. Returns
+   * null if there is no such stage.
    */
   keptIn({ of, seconds }: OneTime, look: number, level: number): Estimate | null {
     const seen = this.at(look);
@@ -72,8 +80,8 @@ export class Years {
   }
 
   /**
-   * Share of the disruptions of a class in the same years after which none did; where none is told, of the class of which that is
-   * least. Null: there are no more.
+   * Estimates the fraction of a class's disruptions in a stage that met the RTO; without a class, that of the worst
+   * class. Returns null if there is no such stage.
    */
   keptAfter({ of, seconds }: OneTime, look: number, level: number): Estimate | null {
     const struck = this.at(look)?.struck;
@@ -86,9 +94,9 @@ export class Years {
   }
 
   /**
-   * What the years of this look come to for so many copies that share nothing: of each, others than of the next. Nineteen years of twenty
-   * stay within `down` seconds, averaged over the services, and within `cost` for outages.
-   * @param drawAdded draws what the environment adds to a year of all copies.
+   * Estimates the 95th-percentile year of independent copies from a stage's years, using different years for each copy:
+   * its downtime in seconds, averaged over the services, and its outage cost.
+   * @param drawAdded samples what the environment adds to a year of all copies.
    */
   badYear(look: number, copies: number, level: number, drawAdded?: () => AddedYear): BadYear {
     const { down, cost } = this.at(look) ?? this.looks.at(-1)!;
@@ -107,14 +115,14 @@ export class Years {
       };
       const once = estimate(count);
       if (count === 0 || added.length <= count) return once;
-      // Using the cluster's years again makes them no more certain, so the interval stays at least as wide.
+      // Reusing the cluster's years adds no information, so the interval stays at least as wide.
       const reused = estimate(added.length);
       return { ...reused, low: Math.min(once.low, reused.low), high: Math.max(once.high, reused.high) };
     };
     return { down: at(down, "down"), cost: at(cost, "cost"), years };
   }
 
-  /** All that was seen, here or by another, once as many years as the given look takes have been. */
+  /** Returns the whole sample after simulating through the given stage and all imported ones. */
   sample(look: number): Sample {
     this.simulated(Math.max(look, this.told.length - 1));
     return this.run.sample();
@@ -139,7 +147,7 @@ export class Years {
     const forYears = (wanted * DISRUPTION_CLASSES.length) / run.worstOfYears.length;
     const from = Math.max(1, run.done);
     while (run.done < LEAST || (this.years < wanted && run.events < this.most.events)) {
-      // Before the first one nobody knows for how many the work will do.
+      // The cost of a replication is unknown until the first has run.
       if (run.done === from) run.foresee(Math.ceil(Math.min(forYears, (from * this.most.events) / run.events)));
       run.advance();
       this.note(run.worstOfYears);
@@ -156,7 +164,7 @@ export class Years {
     });
   }
 
-  /** Years stand one after another, each with its longest recovery for each class. */
+  /** The array holds one year after another, each with its longest recovery per class. */
   private note(years: Float64Array): void {
     const classes = DISRUPTION_CLASSES.length;
     for (let year = 0; year < years.length; year += classes) {
@@ -172,36 +180,36 @@ export class Years {
   }
 }
 
-/** So many years, and the longest recoveries of those that had any. Seconds. */
+/** A snapshot after a number of years, with the longest recovery, in seconds, of each year that had one. */
 interface Look {
   readonly years: number;
   readonly worst: readonly (readonly number[])[];
   readonly down: readonly number[];
   readonly cost: readonly number[];
-  /** Of each incident kind the incidents, and how long those recoveries took that there were. */
+  /** For each incident kind, the incident counts and the histogram of recovery times. */
   readonly struck: readonly (Struck & { readonly recoveries: readonly DurationBin[] })[];
 }
 
-/** Seconds of downtime in a year, and their cost, from outside the cluster. */
+/** The seconds of downtime that the environment adds to one year, and their cost. */
 export interface AddedYear {
   readonly down: number;
   readonly cost: number;
 }
 
-/** A year of which one in twenty is worse. */
+/** The 95th percentile of annual downtime and outage cost. */
 export interface BadYear {
-  /** Seconds. */
+  /** Downtime in seconds. */
   readonly down: Estimate;
-  /** Money for outages; nothing where they have no price. */
+  /** Outage cost; zero if outages are not priced. */
   readonly cost: Estimate;
-  /** Years that were simulated. */
+  /** The number of years simulated. */
   readonly years: number;
 }
 
-/** Two replications are the least. */
+/** At least two replications are always run. */
 const LEAST = 2;
 
-/** How many recoveries took longer; those of a bin that it cuts lie evenly in it. */
+/** Counts the recoveries longer than `seconds`, interpolating linearly within a bin. */
 function longerThan(bins: readonly DurationBin[], seconds: number): number {
   let longer = 0;
   for (const { count, min, max, atLeast } of bins) {
@@ -211,7 +219,10 @@ function longerThan(bins: readonly DurationBin[], seconds: number): number {
   return longer;
 }
 
-/** Seconds down when something happens that has not been seen yet: a person comes, or, where nothing stands by, the repair takes its time. */
+/**
+ * Returns the seconds of downtime assumed for an incident that has not been observed yet: the manual recovery time or,
+ * without a standby, the repair time.
+ */
 export function incidentOf({ design, scenario: { spec } }: Question): number {
   return spec.nodes > design.model.services.count ? spec.takeover.manual.mean : longestRepair(spec);
 }

@@ -15,8 +15,8 @@ import { label } from "../sensitivity/relax.js";
 import { tied } from "./judged.js";
 
 /**
- * What makes the advice what it is: each objective, or the price of downtime, without which something else would be advised; and
- * what a setting is good for. Where no single one does, the cheapest of the others, with all that it misses.
+ * Finds what determines the recommendation: each objective or price without which another candidate would win, and the
+ * benefit of its settings. If no single one decides, it names a cheaper candidate and everything that it misses.
  */
 export function decidersOf(market: Market, chosen: Judgement, terms: Terms): Decider[] {
   const single = stated(terms).flatMap((objective): Decider[] => {
@@ -26,7 +26,7 @@ export function decidersOf(market: Market, chosen: Judgement, terms: Terms): Dec
   const found = [...single, ...prices(market, chosen, terms)];
   const { plain } = chosen.candidate;
   return [
-    // What was set is told first, and by what it is good for.
+    // Tuned settings come first, with their benefit.
     ...(plain ? whatWasSet(market, chosen, terms) : []),
     ...(found.length > 0
       ? found.filter(({ instead }) => !plain || instead !== plain.id)
@@ -37,13 +37,13 @@ export function decidersOf(market: Market, chosen: Judgement, terms: Terms): Dec
 }
 
 /**
- * More nodes that are down longer, even those that are down least: what they wait for. Only where downtime has a price or a limit, so
- * that somebody would ask.
+ * If even the best larger design has more downtime, names the phase in which it spends most of it. Only if downtime has
+ * a price or a target.
  */
 function worseThough({ candidates, gauge }: Market, { candidate, measured }: Judgement, terms: Terms): Decider[] {
   if (terms.downtimeCost === 0 && !terms.slaCredit && terms.objectives.availability === undefined) return [];
   const down = (one: Candidate) => secondsDown(gauge.measure(one));
-  // In an environment, the table of measures says what another node does.
+  // With an environment, the table of measures shows what another node does.
   if (candidate.exposure) return [];
   const larger = candidates
     .filter(({ nodes, settings, strategy }) => nodes > candidate.nodes && settings === null && strategy === "ha")
@@ -75,13 +75,16 @@ function saves(market: Market, { candidate }: Judgement, other: Candidate, terms
   return less > 0 ? `costs ${sum(less, candidate.scenario.prices.currency)} a year less` : "costs no more";
 }
 
-/** Where the objectives alone would be met for less: the price of downtime decides, or what customers are paid back. */
+/** Explains how the downtime cost or SLA credits decide, if a cheaper candidate would meet the objectives. */
 const prices = (market: Market, chosen: Judgement, terms: Terms): Decider[] => [
   ...(terms.downtimeCost > 0 ? price(market, chosen, terms, "downtimeCost", { ...terms, downtimeCost: 0 }) : []),
   ...(terms.slaCredit ? price(market, chosen, terms, "slaCredit", { ...terms, slaCredit: false }) : []),
 ];
 
-/** @param unpriced the terms without this price. */
+/**
+ * Explains the effect of one price on the recommendation.
+ * @param unpriced the requirements without this price.
+ */
 function price(
   market: Market,
   chosen: Judgement,
@@ -104,7 +107,7 @@ function price(
   return [{ decides, instead: free.candidate.id, text }];
 }
 
-/** Two objectives or more are each enough to exclude what costs less: the design that comes nearest, with all that it misses. */
+/** If every cheaper candidate misses two or more objectives, names the closest design and everything that it misses. */
 function together(market: Market, chosen: Judgement, terms: Terms): Decider[] {
   const total = (one: Candidate) => estimateTotal(market, one, terms);
   const own = total(chosen.candidate);
@@ -118,7 +121,7 @@ function together(market: Market, chosen: Judgement, terms: Terms): Decider[] {
   return [{ decides: misses[0]!.objective, instead: other.id, text }];
 }
 
-/** What was set on a purchase is good for: what that misses as one would have it anyway, or what its outages cost. */
+/** Explains the benefit of tuning: what the untuned candidate misses, or how much more it costs. */
 function whatWasSet(market: Market, { candidate }: Judgement, terms: Terms): Decider[] {
   const { plain, set, infrastructure, scenario } = candidate;
   const { misses } = judge(market.gauge, plain!, terms, "thorough");
@@ -131,14 +134,14 @@ function whatWasSet(market: Market, { candidate }: Judgement, terms: Terms): Dec
   return [{ decides: "settings", instead: plain!.id, text: `${set!.words} ${price}; without, ${without}` }];
 }
 
-/** What a setting is good for: the same purchase without it, where there is one. */
+/** Explains the benefit of a design choice by comparing with the same candidate without it, if there is one. */
 function setting({ candidates, gauge }: Market, { candidate, measured }: Judgement): Decider[] {
   const { architecture, nodes, repairContract, settings } = candidate;
   const alike = candidates.filter(
     (one) => one.architecture === architecture && one.nodes === nodes && one.repairContract === repairContract,
   );
   const cluster = alike.find((one) => one.settings === null);
-  // The table of measures says what spreading the nodes is good for.
+  // The table of measures shows the benefit of spreading the nodes.
   if (settings === null || !cluster || candidate.isSpread) return [];
   const plain = withPractices(cluster, candidate.practices);
   const other = gauge.measure(plain);

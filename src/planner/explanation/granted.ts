@@ -3,12 +3,12 @@ import { formatDuration } from "../../input/units/duration.js";
 import { takesVote } from "../../study/cost.js";
 import type { Candidate } from "../candidates/candidates.js";
 
-/** What an advice takes for granted beside what is bought, in words: who decides, and what people have to do. */
+/** Lists what a recommendation relies on besides its purchases: who arbitrates, and what operators must do. */
 export function grantedBy({ scenario, design, plain, set }: Candidate): string[] {
   const { recovery, backup } = scenario.spec;
   const byPerson = (what: string, mean: number) =>
     `a person who declares that ${what}, ${formatDuration(mean)} after it was noticed on average`;
-  // Where it was set how soon somebody declares a loss, that is told already.
+  // A tuned declaration time is already listed with the tuning.
   const before = plain?.scenario.spec;
   const isUsual = [before?.recovery ?? recovery, before?.backup ?? backup].every(
     (one, i) => one?.declare.mean === [recovery, backup][i]?.declare.mean,
@@ -25,7 +25,7 @@ export function grantedBy({ scenario, design, plain, set }: Candidate): string[]
   ];
 }
 
-/** The warnings of an advice: a pair that pays for a witness is not told that it has none. */
+/** Rewords the partition warning for a pair that pays for a witness, so that it does not claim that there is none. */
 export const warningsBeside = ({ scenario }: Candidate, warnings: readonly Warning[]): readonly Warning[] =>
   warnings.map((one) =>
     one.code === "pair-partition-not-modelled" && takesVote(scenario)

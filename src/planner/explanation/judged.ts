@@ -10,10 +10,13 @@ import { addSimulatedInterval } from "../evaluation/measure.js";
 
 const TIE = "a tie: what it costs in total cannot be told from the advice";
 
-/** No price is known to a hundredth: what differs by less is the same. */
+/** No price is accurate to 1%, so smaller differences are ties. */
 const SAME = 1.01;
 
-/** Can what a candidate costs in total not be told from what the advice does, nor its downtime, where that has no price? */
+/**
+ * Whether a candidate does not differ significantly from the recommendation in total cost nor, if downtime is not
+ * priced, in downtime.
+ */
 export const tied = (market: Market, chosen: Judgement, other: Judgement, terms: Terms): boolean =>
   costsTheSame(market, chosen, other, terms) && (hasPrice(terms) || isAsUp(chosen, other));
 
@@ -26,7 +29,7 @@ const hasPrice = ({ downtimeCost, slaCredit }: Terms): boolean => downtimeCost >
 const isAsUp = (chosen: Judgement, other: Judgement): boolean =>
   other.measured.unavailability.low <= SAME * chosen.measured.unavailability.high;
 
-/** All that is told of a candidate, beside the advice where there is one. */
+/** Builds the reported result of a candidate, compared with the recommendation if there is one. */
 export function judgedOf(market: Market, judgement: Judgement, chosen: Judgement | null, terms: Terms): Judged {
   const { candidate, feasible, unclear, misses, found } = judgement;
   const measured = addSimulatedInterval(judgement.measured);
@@ -58,7 +61,7 @@ export function judgedOf(market: Market, judgement: Judgement, chosen: Judgement
   };
 }
 
-/** Of the advice more years are seen than of the others. */
+/** The recommendation uses a later stage, with more years, than the other candidates. */
 function badYearOf({ gauge }: Market, candidate: Candidate, terms: Terms, look: number): Judged["badYear"] {
   const seen = gauge.badYear(candidate, look);
   if (!seen) return null;
@@ -72,7 +75,7 @@ function badYearOf({ gauge }: Market, candidate: Candidate, terms: Terms, look: 
   };
 }
 
-/** What speaks against one that does all that is asked. */
+/** Explains why a feasible candidate was not recommended. */
 function dearer(market: Market, judgement: Judgement, chosen: Judgement, terms: Terms): string {
   const { candidate, measured } = judgement;
   if (costsTheSame(market, chosen, judgement, terms)) {
@@ -83,7 +86,7 @@ function dearer(market: Market, judgement: Judgement, chosen: Judgement, terms: 
   return `costs ${sum(more, candidate.scenario.prices.currency)} a year more`;
 }
 
-/** The name alone of what could be bought. */
+/** Extracts the identifying fields of a candidate. */
 export function named(candidate: CandidateName): CandidateName {
   const { id, architecture, nodes, repairContract, copies, settings, practices } = candidate;
   return { id, architecture, nodes, repairContract, settings, copies, ...(practices && { practices }) };

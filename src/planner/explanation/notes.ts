@@ -7,10 +7,10 @@ import { kindsAsked } from "../candidates/variants/places.js";
 import type { Judgement } from "../evaluation/judge.js";
 import type { Asked } from "../question.js";
 
-/** Where the chain of the advice is too large. */
+/** The note shown if the recommendation's Markov chain is too large for a sensitivity analysis. */
 export const NO_LEVERS = "what moves the downtime of the advice is not told: too many states to solve";
 
-/** How the shortlist came about; nothing where all were few enough. */
+/** Returns notes on how the shortlist was made; none if there was no race. */
 export function searchNotes(search: Search | null): string[] {
   if (!search) return [];
   const { candidates, excluded, untold, confidence, years } = search;
@@ -22,7 +22,7 @@ export function searchNotes(search: Search | null): string[] {
   ];
 }
 
-/** Of so many candidates that were left out for their price alone. */
+/** Returns a note on the candidates that were skipped on price alone. */
 export const dearerNotes = (left: number): string[] =>
   left === 0
     ? []
@@ -30,7 +30,10 @@ export const dearerNotes = (left: number): string[] =>
         `not looked at: ${left} more, dearer to have than the advice is in total; what would change the advice was looked for among those shown (--thorough looks at all)`,
       ];
 
-/** Where the search for more nodes ended, which matters where nothing was found; null where their number was given. */
+/**
+ * Describes where the search for larger clusters ended, for a plan with no feasible candidate. Null if the node count
+ * was specified.
+ */
 export function searchEnd({ question, base }: Asked, candidates: readonly Candidate[]): string | null {
   const most = Math.max(0, ...candidates.map(({ scenario }) => scenario.spec.nodes));
   if (question.overrides?.nodes !== undefined || most < 2) return null;
@@ -39,7 +42,7 @@ export function searchEnd({ question, base }: Asked, candidates: readonly Candid
   return `no more than ${most} nodes were considered: one step beyond the number that is enough, or comes nearest, where each fails by itself${repaired} (--nodes asks for others)`;
 }
 
-/** What to know of the question and of the figures. */
+/** Returns notes on how to read the request and the metrics. */
 export function notesOf({ notes, services, base, document, needs }: Asked, judgements: readonly Judgement[]): string[] {
   const approximated = judgements.some(({ measured }) => measured.approximated);
   return [

@@ -11,7 +11,7 @@ import { heldTo, type Judgement, priceOf, type Terms } from "../evaluation/judge
 import { addSimulatedInterval, cautious, secondsDown } from "../evaluation/measure.js";
 import { savedEvery } from "../evaluation/savedEvery.js";
 
-/** Why this one, in sentences with numbers. */
+/** Explains in sentences, with numbers, why a candidate is recommended. */
 export function reasonsFor(
   market: Market,
   chosen: Judgement,
@@ -35,7 +35,7 @@ function cost(market: Market, chosen: Judgement, others: readonly Judgement[], t
   const { currency } = candidate.scenario.prices;
   const price = priceOf(candidate, measured, terms);
   const rivals = others.filter(({ feasible }) => feasible).length;
-  // A race leaves out what costs more, whether or not it would do.
+  // A race eliminates more expensive candidates whether or not they are feasible.
   const seen = market.isShortlist ? "looked at closely" : "considered";
   const alone = `nothing else ${seen} ${others.some(({ unclear }) => unclear) ? "surely does" : "does"} what is asked`;
   const least = `the least of the ${rivals + 1} ${market.isShortlist ? `${seen} ` : ""}that do what is asked`;
@@ -61,11 +61,11 @@ function cost(market: Market, chosen: Judgement, others: readonly Judgement[], t
   return `it costs ${total}; ${among}`;
 }
 
-/** An estimate in a sentence: of what was never seen, the most that it can be. */
+/** Formats an estimate, or its upper bound if no event was observed. */
 const upTo = (estimate: Estimate, told: (estimate: Estimate) => string): string =>
   estimate.mean === null ? `at most ${told(exactly(estimate.high))}` : told(estimate);
 
-/** Of what is too close to tell nothing may be claimed but what it costs. */
+/** Mentions the candidates with an inconclusive verdict, of which only the cost is known. */
 function untold(market: Market, { candidate }: Judgement, others: readonly Judgement[], terms: Terms): string[] {
   const own = estimateTotal(market, candidate, terms);
   const unclear = others.filter((other) => other.unclear);
@@ -80,7 +80,7 @@ function untold(market: Market, { candidate }: Judgement, others: readonly Judge
   ];
 }
 
-/** How often a job saves its work, and what would be best if more could be lost at once. */
+/** Explains a job's checkpoint interval, and the optimal one if the RPO allowed more loss. */
 function interval({ candidate }: Judgement): string[] {
   const saved = savedEvery(candidate);
   if (!saved) return [];

@@ -7,7 +7,7 @@ import { block } from "../document.js";
 import { restoreSeconds } from "../implied.js";
 import type { Asked } from "../question.js";
 
-/** Fields that stand in a scenario and among its needs. */
+/** Fields that can appear both in a scenario and under `needs:`. */
 const TWICE = ["downtimeCost", "slaCredit", "horizon"] as const satisfies readonly (keyof Needs)[];
 
 const IN_VAIN = ": changes nothing, as ";
@@ -19,9 +19,9 @@ const NO_ENVIRONMENT = "the plan counts no environment (--environment)";
 const isInSeveralPlaces = ({ spec }: Candidate["scenario"]): boolean => sitesWithNodes(spec.sites ?? []).length > 1;
 
 /**
- * What a file says and a plan makes nothing of, with the reason: who writes it believes that it counts.
- * @param candidates those that were looked at.
- * @param losesData whether any of them does, for a price.
+ * Explains each field of the file that has no effect on the plan, since its author presumably expects one.
+ * @param candidates the candidates that were considered.
+ * @param losesData whether any of them has a data loss cost.
  */
 export function unheard(
   { written, document, needs, base, environment }: Asked,
@@ -113,6 +113,6 @@ export function unheard(
   ];
 }
 
-/** The fields that the notes of a plan name as changing nothing. */
+/** Extracts the names of the ignored fields from a plan's notes. */
 export const unheardIn = (notes: readonly string[]): string[] =>
   notes.filter((note) => note.includes(IN_VAIN)).map((note) => note.slice(0, note.indexOf(IN_VAIN)));

@@ -10,7 +10,7 @@ import { heldTo, judge, only, type Terms } from "../evaluation/judge.js";
 import type { Gauge } from "../evaluation/measure.js";
 import { formatAdditions } from "../safeguards/explainSafeguards.js";
 
-/** What options are looked for in, and what was found before. */
+/** The inputs of the search for options, including the plan's results so far. */
 interface Search {
   readonly market: Market;
   readonly terms: Terms;
@@ -20,8 +20,8 @@ interface Search {
 }
 
 /**
- * What one could choose, each once with all that it is best for: the advice, the least downtime that the budget buys, the least change
- * from what there is; and what there is itself.
+ * Selects the options to offer, each candidate once with everything that it is best at: the recommendation, the least
+ * downtime within the budget, the smallest change from the current setup, and the current setup itself.
  */
 export function choicesOf(search: Search): ReadonlyMap<Candidate, readonly OptionKind[]> {
   const found = new Map<Candidate, OptionKind[]>();
@@ -31,7 +31,7 @@ export function choicesOf(search: Search): ReadonlyMap<Candidate, readonly Optio
   return found;
 }
 
-/** What is told of an option beyond what is told of every candidate. */
+/** Builds the details that an option has beyond those of every candidate. */
 export function optionOf(
   gauge: Gauge,
   candidate: Candidate,
@@ -74,12 +74,12 @@ const does =
   (candidate: Candidate): boolean =>
     judge(gauge, candidate, terms, "thorough").feasible;
 
-/** Downtime that differs by less is the same: so exactly no preset is known. */
+/** No preset is accurate to 1%, so smaller differences in downtime are ties. */
 const SAME = 1.01;
 
 /**
- * Of what does all that is asked the one that is surely least down; of those that cannot be told from it the cheapest in total. Beyond
- * five nines nothing can be told apart where the model has no common cause.
+ * Finds the feasible candidate with the lowest upper bound on downtime; among ties, the cheapest in total. Without
+ * correlated failures in the model, everything beyond five nines is a tie.
  */
 function steadiest(market: Market, terms: Terms): Candidate | undefined {
   const down = (one: Candidate) => {
@@ -94,15 +94,15 @@ function steadiest(market: Market, terms: Terms): Candidate | undefined {
 }
 
 /**
- * Where nothing does all that is asked: what comes nearest for the money; else what is least down for it, and where recovery is asked
- * rather something that can recover at all.
+ * For an infeasible plan, finds the affordable candidate that comes closest, or else the one with the least downtime.
+ * With an RTO or RPO it prefers one that can recover at all.
  */
 function nearestInBudget(market: Market, terms: Terms, obstacle: Obstacle | null): Candidate | undefined {
   const affordable = market.candidates.filter(({ infrastructure }) => infrastructure <= terms.objectives.budget!);
   const ways = (obstacle?.relaxations ?? []).filter(
     ({ objective, after }) => ![objective, after?.objective].includes("budget"),
   );
-  // What takes another constraint is none of the candidates.
+  // A relaxation that drops a constraint leads to none of the listed candidates.
   const [nearest] = ways.flatMap(({ to }) => affordable.find(({ id }) => id === to) ?? []);
   const least = only(terms, "budget");
   const { rto, rpo } = terms.objectives;
@@ -111,7 +111,7 @@ function nearestInBudget(market: Market, terms: Terms, obstacle: Obstacle | null
   return nearest ?? steadiest(inBudget, recovering) ?? steadiest(inBudget, least);
 }
 
-/** The fewest changes from what there is first; of as many, the order stays. */
+/** Sorts candidates by the number of changes from the current setup. The sort is stable. */
 export function nearestTo({ name }: Today, candidates: readonly Candidate[]): Candidate[] {
   const changes = new Map(candidates.map((one) => [one, changesFrom(name, one).count]));
   return candidates.toSorted((a, b) => changes.get(a)! - changes.get(b)!);
@@ -119,14 +119,17 @@ export function nearestTo({ name }: Today, candidates: readonly Candidate[]): Ca
 
 type Purchase = Omit<CandidateName, "id">;
 
-/** What it takes to get from one purchase to another: each thing to do, in words; none where they are the same. */
+/** The steps from one setup to another; none if they are the same. */
 interface Changes {
   readonly texts: readonly string[];
-  /** Every node that comes or goes is one, and so is each thing that is had in another way. */
+  /** Each added or removed node counts as one change, and so does each changed design choice. */
   readonly count: number;
 }
 
-/** @param now its repair contract null: nobody says which it is, so that it need not change. */
+/**
+ * Lists the steps from one setup to another.
+ * @param from if its repair contract is null (unspecified), the contract does not count as a change.
+ */
 function changesFrom(now: Purchase, then: Purchase): Changes {
   const nodes = then.copies * then.nodes - now.copies * now.nodes;
   const [gone, come] = [without(now.settings, then.settings), without(then.settings, now.settings)];
@@ -150,7 +153,7 @@ function moreNodes(nodes: number): string {
   return many === 0 ? "" : `${many === 1 ? "one node" : `${many} nodes`} ${nodes > 0 ? "more" : "fewer"}`;
 }
 
-/** Settings, which are told with commas between, that the others do not have. */
+/** Returns the comma-separated settings that `others` lacks. */
 function without(settings: string | null, others: string | null): string[] {
   const known = others?.split(", ") ?? [];
   return (settings?.split(", ") ?? []).filter((one) => !known.includes(one));

@@ -10,9 +10,9 @@ import { cautious, newGauge } from "../evaluation/measure.js";
 import type { Asked } from "../question.js";
 
 /**
- * When each node of an advice has to be there, where it is sized for a demand that is still to come: for every node more that has to
- * serve, the fewest spares with which the design does what is asked, and does not cost more than with a further one. Null where as
- * many nodes are needed now as at the end.
+ * Schedules when each node must be bought, if the recommendation is sized for future demand. For each additional
+ * serving node it takes the fewest spares that meet the requirements and cost no more in total than one more would.
+ * Returns null if the node count does not grow.
  */
 export function growingOf(asked: Asked, advice: Candidate, terms: Terms): Growing | null {
   const { base, demand } = asked;
@@ -22,7 +22,7 @@ export function growingOf(asked: Asked, advice: Candidate, terms: Terms): Growin
   const [first, last] = [needs[0]!.need, needs.at(-1)!.need];
   const sites = !advice.isSpread && advice.strategy === "ha+dr" && advice.nodes >= 2 * last ? 2 : 1;
   const most = advice.nodes - sites * last;
-  /** A design may take a node more than serve: a standby, or another to go on with. */
+  /** A design may need one node more than those that serve, such as a standby. */
   const having = (need: number, spares: number): Candidate | null => {
     const nodes = sites * need + spares;
     if (need === last && spares === most) return advice;

@@ -4,7 +4,7 @@ import { itemsOf } from "../../study/cost.js";
 import type { Candidate } from "../candidates/candidates.js";
 import { labelPractice } from "../environment/practices.js";
 
-/** What a candidate takes, in all its copies, whether anything fails or not. */
+/** Lists everything to buy for all copies of a candidate. */
 export function purchasesFor({ scenario, design, copies, exposure }: Candidate): Purchase[] {
   const { practices = [], hours = [] } = exposure?.adopted ?? {};
   const staffHours = practices.map(

@@ -8,8 +8,8 @@ import { restoreSeconds } from "../implied.js";
 import { type Asked, written } from "../question.js";
 
 /**
- * A candidate as a scenario of its own, in the words of the question: what `needs:` say stands where a scenario has it, so that a
- * run is held to the same and finds the figures of the plan.
+ * Exports a candidate as a standalone scenario in the request's own notation. Fields under `needs:` move to where a
+ * scenario has them, so that `run` checks the same objectives and reproduces the plan's metrics.
  */
 export function scenarioOf(asked: Asked, candidate: Candidate): Document {
   const { changes, scenario } = candidate;
@@ -41,7 +41,7 @@ export function scenarioOf(asked: Asked, candidate: Candidate): Document {
   return writeEnvironment(cluster, candidate);
 }
 
-/** `needs:` in the notation of the file. */
+/** The raw `needs:` section. */
 interface WrittenNeeds {
   readonly objectives?: Document;
   readonly backup?: Document;
@@ -51,14 +51,14 @@ interface WrittenNeeds {
   readonly horizon?: unknown;
 }
 
-/** The load that a plan is for, which may have grown. */
+/** Returns the load that the plan is sized for, including growth. */
 function serviceOf({ needs, base }: Asked): Document {
   const { load } = base.spec;
   if (!needs.services || !load) return {};
   return written(load);
 }
 
-/** A latency that is asked for, with what it was reckoned from. */
+/** Returns the latency target, with the service time that it was computed from. */
 function requestsOf(asked: Asked): Document | undefined {
   const { document, base } = asked;
   const { load } = base.spec;
@@ -67,7 +67,7 @@ function requestsOf(asked: Asked): Document | undefined {
   return { takes: `${takesOf(base.spec, load)}s`, p99: `${p99}s` };
 }
 
-/** Seconds that the data takes to be copied back, where its size and the rate are said. */
+/** Returns the restore time, if the data size and restore rate are specified. */
 function restoreTime({ needs }: Asked): string | undefined {
   const seconds = restoreSeconds(needs);
   return seconds === undefined ? undefined : `${seconds}s`;
@@ -75,7 +75,7 @@ function restoreTime({ needs }: Asked): string | undefined {
 
 const block = (value: unknown): Document => (value ?? {}) as Document;
 
-/** A block that says something; undefined for an empty one. */
+/** Drops undefined fields, and returns undefined if none remain. */
 function filled(fields: Document): Document | undefined {
   const said = omitUndefined(fields);
   return Object.keys(said).length === 0 ? undefined : said;

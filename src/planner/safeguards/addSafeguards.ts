@@ -29,8 +29,8 @@ const STEPS: readonly (readonly [Safeguard, (draft: Draft) => Document])[] = [
 ];
 
 /**
- * Extends a candidate's changes to the scenario by the required safeguards that it lacks, and says which these were. There is one way to
- * add each, so that safeguards do not multiply the candidates. Applying it to its own result changes nothing.
+ * Adds the required safeguards that a candidate lacks to its scenario changes, and reports which were added. Each is
+ * added in only one way, so that safeguards do not multiply the candidates. It is idempotent.
  */
 export function addSafeguards(
   asked: Asked,
@@ -83,7 +83,10 @@ function findEnclosingDomain(sites: readonly WrittenDomain[], nodes: number): st
   return domain && (findEnclosingDomain(domain.inside ?? [], nodes) ?? domain.name);
 }
 
-/** A replica that the plan designs is running, so promoting it is quicker than the default failover, which mounts and starts a service. */
+/**
+ * A replica that the plan designs is already running, so promoting it is faster than the default failover, which mounts
+ * storage and starts the service.
+ */
 function addPromotion({ asked, architecture, document }: Draft): Document {
   const hasReplica =
     architecture.majorityDecides || (architecture.standbysFollow && document.replication !== undefined);
@@ -115,7 +118,7 @@ function addSiteReplica(asked: Asked, { secondSite }: Architecture, { recovery }
   return { replication: { mode: "async", ...(secondSite && { lag: planPresets(asked).nature("recovery.lag") }) } };
 }
 
-/** Adds a backup whose restore can fail, and keeps whatever the scenario and its needs say about it. */
+/** Adds a backup whose restore can fail, keeping any backup settings in the scenario and its needs. */
 function addBackup({ asked, document }: Draft): Document {
   const presets = planPresets(asked);
   const defaults = { every: presets.nature("backup.every"), success: presets.nature("safeguards.backupSuccess") };

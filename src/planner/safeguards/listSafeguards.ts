@@ -19,7 +19,7 @@ const RISKS: Readonly<Record<Safeguard, string>> = {
   backup: "deleted or corrupted data is lost for good",
 };
 
-/** Describes what a design has of each safeguard; null if it lacks it, and empty if it needs none. */
+/** For each safeguard, describes how a design provides it; null if it lacks it, and empty if it needs none. */
 const DESCRIBE: Readonly<Record<Safeguard, (scenario: Scenario, design: Design) => string[] | null>> = {
   fencing: describeFencing,
   storage: describeStorage,
@@ -42,7 +42,7 @@ export function listSafeguards(scenario: Scenario, design: Design, added: readon
   };
 }
 
-/** How the list names a primary that stops writing as soon as it loses quorum. */
+/** The label for a primary that stops writing as soon as it loses quorum. */
 export const SELF_FENCING = "self-fencing";
 
 function describeFencing(scenario: Scenario): string[] | null {

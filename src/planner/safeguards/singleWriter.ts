@@ -31,7 +31,10 @@ export function addSingleWriter(draft: Draft): Document {
   return { ...changes, ...votes, fencing: chooseFencing(draft, quorum) };
 }
 
-/** The partition rules of the design's platform, with the settings that make it safe where the user left these open. */
+/**
+ * Returns the partition rules of the design's platform, applying the settings that make it safe unless the user set
+ * them.
+ */
 function configurePlatform({ asked, nodes, document }: Draft): { changes: Document; rules?: PartitionRules } {
   const written = block(document.platform);
   const name = written.name as Platform | undefined;
@@ -48,7 +51,10 @@ function configurePlatform({ asked, nodes, document }: Draft): { changes: Docume
   };
 }
 
-/** A majority rule with an odd number of votes. A pair that cannot have a witness lets fencing decide, as Corosync's two_node does. */
+/**
+ * Adds a majority rule with an odd number of votes. A pair that cannot have a witness lets fencing decide, as
+ * Corosync's two_node does.
+ */
 function addVotes(draft: Draft, rules: PartitionRules | undefined): Document {
   const { asked, nodes, document } = draft;
   if (document.quorum !== undefined) return nodes === 2 ? addWitness(draft) : {};
@@ -59,7 +65,7 @@ function addVotes(draft: Draft, rules: PartitionRules | undefined): Document {
   return { quorum: { policy: "votequorum", twoNode: true } };
 }
 
-/** Adds a witness to a quorum that has nothing to break a tie, if there is a place for it. */
+/** Adds a witness to a quorum that has no tie-breaker, if a third site is available. */
 function addWitness({ asked: { needs }, document }: Draft): Document {
   const quorum = readQuorum(document.quorum);
   const breaksTies = hasWitness(quorum) || quorum.twoNode || (quorum.tieBreaker ?? quorum.autoTieBreaker) !== undefined;
@@ -70,7 +76,7 @@ function addWitness({ asked: { needs }, document }: Draft): Document {
   return takesDevice ? { quorum: { ...quorum, device: { algorithm: "ffsplit", kind } } } : {};
 }
 
-/** `quorum:` as a block with its policy, whichever way it is written. */
+/** Normalizes `quorum:` to a mapping with a policy. */
 const readQuorum = (written: unknown): Document =>
   typeof written === "string" ? { policy: written } : { policy: "majority", ...block(written) };
 
@@ -86,7 +92,9 @@ function stopsWithoutQuorum(quorum: Document): boolean {
   return needsMajority(quorum) && noQuorumPolicy === "stop" && stop === "immediate";
 }
 
-/** Power fencing, or a watchdog between sites, where a partition cuts the way to the other node's fence device too. */
+/**
+ * Chooses power fencing, or a watchdog between sites, where a partition also cuts off the other node's fence device.
+ */
 function chooseFencing({ asked, nodes, document }: Draft, quorum: Document): Document {
   const presets = planPresets(asked);
   const sites = (document.sites ?? []) as readonly WrittenDomain[];

@@ -6,10 +6,10 @@ import { findPartitionRules } from "../../platforms/partitionRules.js";
 import { requiresSafeguard } from "../../scenario/prices/safeguardsSchema.js";
 import type { Scenario } from "../../scenario/scenario.js";
 
-/** Ends the reason for which an unsafe design is not considered. */
+/** The suffix of every reason for rejecting an unsafe design. */
 const WAY_OUT = " (--waive fencing accepts that risk)";
 
-/** Whether a design was left out for the given reason because it is unsafe. */
+/** Whether a rejection reason says that the design is unsafe in a partition. */
 export const isUnsafe = (why: string): boolean => why.endsWith(WAY_OUT);
 
 /** Explains why a design that has all the safeguards it can have must still not be recommended. Returns undefined if it is safe. */
@@ -65,8 +65,8 @@ function explainTiedVotes({ spec: { nodes, quorum }, platform, architecture }: S
 }
 
 /**
- * Returns how often a design has two writers. If it must not have any, and a simulation saw none, the rate is 0 rather than a confidence
- * bound that would leave an RPO undecided.
+ * Returns a design's rate of split-brain incidents. If fencing is required and a simulation observed none, the rate is
+ * 0 rather than a confidence bound that would leave an RPO inconclusive.
  */
 export function estimateSplitBrains(scenario: Scenario, seen: Estimate): Estimate {
   const isPrevented = requiresSafeguard(scenario.needs?.safeguards, "fencing");

@@ -12,8 +12,8 @@ import { findRequiredSafeguards } from "./policy.js";
 import { isUnsafe } from "./unsafe.js";
 
 /**
- * Finds the design that would meet the requirements if fencing were waived. It is looked for only where a constraint rules out a
- * witness or a design, because a waiver is no advice for an objective that is merely tight.
+ * Finds the design that would meet the requirements if fencing were waived. It searches only if a constraint rules out
+ * a witness or a design, because a waiver is bad advice for an objective that is merely tight.
  */
 export function findWaiver(asked: Asked, unfit: readonly Unfit[], terms: Terms): Pick<Obstacle, "waiver"> {
   const required = findRequiredSafeguards(asked);

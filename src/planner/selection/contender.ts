@@ -22,16 +22,18 @@ import { incidentOf } from "../evaluation/years.js";
 import { Decades } from "./decades.js";
 import type { Contender } from "./field.js";
 
-/** Shares of years that a scenario may ask of the work. */
+/** The workload metrics that are fractions of years on time. */
 const IN_TIME = ["deadlineYears", "caughtUpYears"];
 
-/** Whole years of a replication. */
+/** The length of one race replication, in years. */
 export const YEARS = 10;
 
 /**
- * A candidate in a race: a replication is ten years, and costs what the candidate does in one of them. Its limits are those
- * objectives that ten years tell something of. The storms are others than those that its figures come from afterwards.
- * @param wanted uptime: its cost are the seconds that it is down in a year, on top of those of five nines, as a few more do not matter.
+ * Wraps a candidate for a race. Each replication simulates ten years and yields the mean annual cost, and the margins
+ * to those objectives that ten years can estimate. Its seed differs from the one behind the reported metrics, to avoid
+ * selection bias.
+ * @param goal with `uptime`, the cost is seconds of downtime per year plus those of five nines, so that a few seconds
+ * do not matter.
  */
 export function contenderOf(candidate: Candidate, terms: Terms, wanted: "cost" | "uptime" = "cost"): Contender {
   const { design, scenario } = candidate;
@@ -93,20 +95,20 @@ export function contenderOf(candidate: Candidate, terms: Terms, wanted: "cost" |
   };
 }
 
-/** One time for all disruptions is one for each class, where it is judged by disruptions. */
+/** Expands a single RTO to one per disruption class, if compliance is counted by disruptions. */
 function inClasses(objectives: Terms["objectives"]): Terms["objectives"] {
   const { rto, compliance } = objectives;
   if (typeof rto !== "number" || typeof compliance !== "number") return objectives;
   return { ...objectives, rto: Object.fromEntries(DISRUPTION_CLASSES.map((of) => [of, rto])) };
 }
 
-/** Whatever of the objectives a race can tell. */
+/** Lists the stochastic constraints that a race can check for the objectives. */
 export function limitsOf(terms: Terms): Limit[] {
   const asked = inClasses(terms.objectives);
   return stated(terms).flatMap((name) => objectiveNamed(name).limits?.(asked[name], asked) ?? []);
 }
 
-/** Reads the accounts of one replication. */
+/** Reads the workload metrics of one replication. */
 function readWork(
   row: Float64Array,
   observation: Observation,
@@ -116,15 +118,18 @@ function readWork(
   return workFigures({ observation, levelNames: [...model.levels, ...model.causes], column }, 0.5);
 }
 
-/** The share of years of a replication in which work was in time; none where nobody keeps account of it. */
+/** Returns the fraction of a replication's years in which work was on time; 0 if work is not tracked. */
 function yearsInTime(work: Readonly<Record<string, Estimate>>): number {
   const kept = IN_TIME.flatMap((name) => work[name]?.mean ?? []);
   return kept.length === 0 ? 0 : Math.min(...kept);
 }
 
-/** By how much the share of disruptions of a class after which a recovery took longer is above the one allowed; 0 where none struck. */
+/**
+ * Returns by how much the fraction of late recoveries in a class exceeds the allowed `share`; 0 if there was no
+ * disruption.
+ */
 function lateBeyond(row: Float64Array, { of }: OneTime, share: number): number {
-  // One time for all has been asked of each class (`inClasses`).
+  // `expandRtoByClass` has given every RTO a class.
   const one = classNumber(of!);
   const kind = [Impact.OUTAGE, Impact.MEMBER_LOST]
     .map((impact) => numberIncidentKind(impact, one))
@@ -132,7 +137,10 @@ function lateBeyond(row: Float64Array, { of }: OneTime, share: number): number {
   return kind === undefined ? 0 : row[Column.LATE_OF + kind]! / row[Column.INCIDENTS_OF + kind]! - share;
 }
 
-/** The share of years with a recovery that took longer; years stand one after another, each with its longest of every class. */
+/**
+ * Returns the fraction of years with a late recovery. `worst` holds one year after another, each with its longest
+ * recovery per class.
+ */
 function violated(worst: Float64Array, { of, seconds }: OneTime): number {
   const classes = DISRUPTION_CLASSES.length;
   const own = of === undefined ? null : classNumber(of);

@@ -9,11 +9,13 @@ interface Replication {
   readonly worstOfYears: Float64Array;
 }
 
-/** Fewer are not worth sending: so many, or this share of those before. */
+/** The smallest batch worth sending to a worker: this many replications, or `BATCH_GROWTH` of those already done. */
 const LEAST = 10;
 const SHARE = 1 / 4;
 
-/** A race reads no durations, and hundreds that each kept their own would fill the memory. */
+/**
+ * Durations are not recorded: a race does not read them, and hundreds of contenders would fill the memory with them.
+ */
 const watching = remembered(
   ({ model, observation, seed }: Seen) =>
     new Watch(handlersOf(model, masterKey(seed), observation), observation, false),
@@ -28,7 +30,7 @@ const blockOf = task("decades", (seen: Seen, from: number, count: number): Repli
   }));
 });
 
-/** The replications of one in a race, a few each round. */
+/** Supplies one contender's replications to a race, a few per round, computing them ahead in batches. */
 export class Decades {
   private done = 0;
   private foreseen = 0;
@@ -37,7 +39,7 @@ export class Decades {
 
   constructor(private readonly seen: Seen) {}
 
-  /** So many more will be asked for. */
+  /** Announces that `count` more replications will be requested. */
   foresee(count: number): void {
     const missing = this.done + count - this.foreseen;
     if (missing <= 0) return;

@@ -1,29 +1,40 @@
 import { minBy } from "../../kernel/collections.js";
 import { anytimeMargin } from "../../kernel/statistics/means/anytime.js";
 
-/** One that takes part in a race: known by replications, of which the same number is of the same storms for everybody. */
+/**
+ * A participant in a race, known only through its replications. Replications with the same index use common random
+ * numbers across contenders.
+ */
 export interface Contender {
-  /** What it costs at least, which is known without any. */
+  /** A lower bound on its cost, known without simulation. */
   readonly floor: number;
-  /** Cost of one incident, and its share in each limit: what may not have been seen yet. */
+  /** The effect of one incident that has not been observed yet: on the cost, then on each constraint. */
   readonly unseen: readonly number[];
-  /** So many replications will be drawn in this round. */
+  /** Announces how many replications will be drawn in this round. */
   foresee?(count: number): void;
-  /** The next replication: its cost, and how far it is beyond each limit; a limit is kept where the mean is not above 0. */
+  /**
+   * Runs the next replication and returns its cost, followed by its excess over each limit. A limit is met if the mean
+   * excess is at most 0.
+   */
   draw(): readonly number[];
 }
 
-/** What a race asks. */
+/** The error probability, indifference zones and budget of a race. */
 export interface Race {
-  /** Probability that any of all the decisions is wrong. */
+  /** The probability that any decision in the race is wrong. */
   readonly alpha: number;
-  /** What does not matter: a difference in cost, as share of that of the best, then a distance to each limit. */
+  /**
+   * Differences too small to matter: first in cost, as a fraction of the best cost, then in the distance to each limit.
+   */
   readonly zones: readonly number[];
-  /** Replications of all together after which those that are left are left. */
+  /** The total number of replications after which the race stops with the contenders that remain. */
   readonly most: number;
 }
 
-/** Those of whom more has to be seen: it is open whether they keep a limit, or whether the best is within the zone of them. */
+/**
+ * Returns the contenders that need more replications, because it is undecided whether they meet a limit or beat the
+ * best by more than the indifference zone.
+ */
 export function openOf(field: Field, alive: readonly number[], best: number | null, { zones }: Race): number[] {
   const isSettled = (one: number) =>
     one === best ||
@@ -32,12 +43,15 @@ export function openOf(field: Field, alive: readonly number[], best: number | nu
   return alive.filter((one) => !isSettled(one));
 }
 
-/** What was seen of each, in the order of the replications. */
+/**
+ * The observations of all contenders in a race, with confidence sequences for their costs, paired differences and
+ * limits.
+ */
 export class Field {
   draws = 0;
-  /** Costs in the order of the replications, for pairs. */
+  /** Each contender's costs in replication order, for paired comparisons. */
   private readonly seen: readonly number[][];
-  /** Of the costs and of each limit. */
+  /** Each contender's moments: of its cost, then of each limit. */
   private readonly moments: readonly (readonly Moments[])[];
   private readonly zones: readonly number[];
   private readonly alphaOfPair: number;
@@ -56,12 +70,12 @@ export class Field {
     this.alphaOfLimit = alpha / 2 / Math.max(1, n * (first?.unseen.length ?? 1));
   }
 
-  /** Replications of one. */
+  /** Returns the number of replications that a contender has had. */
   drawsOf(one: number): number {
     return this.seen[one]!.length;
   }
 
-  /** A round: so many further replications of each of these. */
+  /** Runs one round: the given number of further replications for each contender. */
   draw(round: readonly (readonly [one: number, times: number])[]): void {
     for (const [one, times] of round) this.contenders[one]!.foresee?.(times);
     for (const [one, times] of round) this.drawOf(one, times);
@@ -84,7 +98,7 @@ export class Field {
     return this.costs(one) + this.margin(one, 0);
   }
 
-  /** Half the width of the interval of a cost, or of the distance to a limit. */
+  /** Returns the half-width of the confidence sequence for the cost (`k` = 0) or for a limit. */
   margin(one: number, k: number): number {
     const { n, deviation } = this.moments[one]![k]!;
     return anytimeMargin(n, deviation, this.alphaOfLimit);
@@ -94,12 +108,12 @@ export class Field {
     return this.moments[one]![k]!.mean;
   }
 
-  /** Surely beyond a limit. */
+  /** Whether a contender significantly violates a limit. */
   isOut(one: number): boolean {
     return this.limits(one).some((k) => this.mean(one, k) - this.margin(one, k) > 0);
   }
 
-  /** So close to a limit that it does not matter on which side. */
+  /** Whether all of a contender's undecided limits are within their indifference zones. */
   isClose(one: number): boolean {
     const open = this.limits(one).filter((k) => this.isOpen(one, k));
     return open.length > 0 && open.every((k) => this.margin(one, k) <= this.zones[k]!);
@@ -109,13 +123,19 @@ export class Field {
     return Math.abs(this.mean(one, k)) <= this.margin(one, k);
   }
 
-  /** Of those that surely keep every limit the one that costs least at the worst: nobody leads by luck in a few replications. */
+  /**
+   * Finds the contender with the lowest upper bound on cost among those known to meet every limit, so that a few lucky
+   * replications do not make a leader.
+   */
   leader(alive: readonly number[]): number | null {
     const sure = alive.filter((one) => this.limits(one).every((k) => this.mean(one, k) + this.margin(one, k) <= 0));
     return sure.length === 0 ? null : minBy(sure, (one) => this.atMost(one));
   }
 
-  /** How much more one costs than another, of the storms that both have met. */
+  /**
+   * Returns a confidence interval for how much more one contender costs than another, paired over the replications that
+   * both have had.
+   */
   difference(one: number, other: number): { readonly low: number; readonly high: number } {
     const [a, b] = [this.seen[one]!, this.seen[other]!];
     const of = new Moments(Math.max(this.contenders[one]!.unseen[0]!, this.contenders[other]!.unseen[0]!));
@@ -129,16 +149,16 @@ export class Field {
   }
 }
 
-/** Stands in for no deviation at all, by which nobody can divide. */
+/** Replaces a standard deviation of zero, to avoid division by zero. */
 const LEAST = 1e-12;
 
-/** Mean and spread of values as they come (Welford's way). */
+/** Running mean and standard deviation, by Welford's algorithm (1962). */
 class Moments {
   n = 0;
   mean = 0;
   private squares: number;
 
-  /** With one incident more than were seen: what has not happened yet is not what never happens. */
+  /** Starts with the variance of one unobserved incident, since an event that has not occurred yet may still occur. */
   constructor(unseen: number) {
     this.squares = unseen * unseen;
   }

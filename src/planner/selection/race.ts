@@ -1,46 +1,51 @@
 import { type Contender, Field, openOf, type Race } from "./field.js";
 
-/** How it ended: one is left; the best is within the zone of all that are left; nobody keeps the limits; or there was no more time. */
+/**
+ * How a race ended: one contender remains (`decided`), the best is within the indifference zone of all survivors
+ * (`tie`), none meets the limits (`none`), or the budget ran out (`spent`).
+ */
 type Ending = "decided" | "tie" | "none" | "spent";
 
+/** The outcome of a race: its winner, its survivors and the replications spent. */
 export interface Raced {
   readonly ending: Ending;
-  /** Null where none surely keeps its limits. */
+  /** Null if no contender is known to meet its limits. */
   readonly best: number | null;
-  /** Numbers of those not excluded: the best that surely keeps its limits, then the others, cheapest first. */
+  /** Indices of the contenders not eliminated: the best feasible one, then the others, cheapest first. */
   readonly left: readonly number[];
-  /** Replications of all together. */
+  /** Replications over all contenders. */
   readonly draws: number;
-  /** Of each, in the order of the contenders. */
+  /** Replications of each contender, in input order. */
   readonly each: readonly number[];
 }
 
-/** Replications before anybody is judged, and newcomers at a time. */
+/** Replications before a contender is first compared, and contenders admitted per round. */
 const FIRST = 10;
 const NEWCOMERS = 10;
-/** Replications until those that are still open are judged again: so many, or a share of what they have had. */
+/** Replications per round for an undecided contender: this many, or `ROUND_GROWTH` of its count so far. */
 const ROUND = 3;
 const GROWTH = 0.1;
 
-/** Whom the next replications go to, of those left and those still open among them. */
+/** Chooses who gets the next replications, given the survivors and the undecided ones among them. */
 type Sharing = (left: readonly number[], open: readonly number[]) => readonly number[];
 
-/** Told after each round how many are out, and who leads. */
+/** Called after each round with the number eliminated and the current leader. */
 type Told = (out: number, best: number | null) => void;
 
-/** Those still open alone. */
+/** Gives replications only to undecided contenders. */
 const toOpen: Sharing = (_left, open) => open;
 
-/** Equal allocation: all alike, though what is already excluded need not be simulated. */
+/** Equal allocation: every surviving contender gets replications. */
 export const toAll: Sharing = (left) => left;
 
 /**
- * Finds the cheapest of many that keeps its limits. Whoever is surely beyond a limit, or surely dearer than one that keeps them all, is
- * out at once, and of whom the best is surely not dearer by more than the zone gets no more replications. So each has as many as it takes to
- * tell it from the best, in proportion to (spread/distance)²: the shares of optimal
- * computing budget allocation (OCBA), without having to foresee them. With probability 1 − alpha the best of all is not excluded, and what
- * leads is no dearer than it by more than the zone, whenever one stops: see `Field`. Who costs more than the best before anything has
- * failed never starts.
+ * Finds the cheapest contender that meets its limits, by sequential elimination (ranking and selection with an
+ * indifference zone). A contender is eliminated as soon as it significantly violates a limit or is significantly more
+ * expensive than a feasible one. It gets no more replications once it cannot beat the best by more than the
+ * indifference zone. So each gets replications in proportion to (standard deviation/distance)², the shares of optimal
+ * computing budget allocation (OCBA), without estimating them in advance. With probability 1 − `alpha`, at any stopping
+ * time, the true best is not eliminated and the leader is within the indifference zone of it; see
+ * `RankingAndSelectionStatistics`. A contender whose lower bound exceeds the best cost is never simulated.
  */
 export function race(contenders: readonly Contender[], asked: Race, sharing = toOpen, told: Told = () => {}): Raced {
   let waiting = contenders.map((_, i) => i).sort((a, b) => contenders[a]!.floor - contenders[b]!.floor || a - b);
@@ -67,7 +72,10 @@ export function race(contenders: readonly Contender[], asked: Race, sharing = to
   }
 }
 
-/** The next replications of these. Pairs are of the same storms: a best that has met fewer of them than another comes first. */
+/**
+ * Runs the next replications of the chosen contenders. Comparisons are paired, so a leader with fewer replications than
+ * another contender catches up first.
+ */
 function goOn(field: Field, best: number | null, chosen: readonly number[]): void {
   const met = best === null ? Number.POSITIVE_INFINITY : field.drawsOf(best);
   const due = chosen.filter((one) => field.drawsOf(one) <= met);

@@ -12,36 +12,49 @@ import { contenderOf, limitsOf, YEARS } from "./contender.js";
 import type { Race } from "./field.js";
 import { race } from "./race.js";
 
-/** So many candidates are all looked at closely; of more a race finds those that are worth it. */
+/** Up to this many candidates are all evaluated in full. Above that, a race selects the ones worth it. */
 const FEW = 40;
-/** Of those that a race has shown to be no better than its best by more than `COST`, so many, unless the plan is to be thorough. */
+/**
+ * How many candidates are kept of those that beat the race's best by no more than `COST_INDIFFERENCE`, unless the plan
+ * is thorough.
+ */
 const TIED = 10;
-/** Probability that the advice is wrong: half of it that the races exclude the best, half that a verdict on those left is wrong. */
+/**
+ * The probability that the recommendation is wrong: half for the races eliminating the best, half for a wrong verdict
+ * on a survivor.
+ */
 const ALPHA = 0.01;
-/** A difference that nobody asks about: a fiftieth of the cost. */
+/** Cost differences below 2% do not matter. */
 const COST = 0.02;
-/** Replications for each candidate, on average, after which those that are left are taken as they stand. */
+/** Mean replications per candidate after which a race stops with the candidates that remain. */
 const MOST = 40;
 
-/** Of those nearest to what there is so many are looked at closely in any case. */
+/** This many candidates closest to the current setup are always evaluated in full. */
 const NEAREST = 10;
 
-/** Where there is a budget, so many that seem least down, after so many replications for each. */
+/**
+ * With a budget, this many of the most available candidates are kept, after `UPTIME_RACE_BUDGET` replications per
+ * candidate.
+ */
 const STEADIEST = 10;
 const STEADY = 20;
 
-/** What is left of many candidates. */
+/** The candidates selected for full evaluation. */
 export interface Shortlist {
   readonly candidates: readonly Candidate[];
-  /** Null where all were few enough. */
+  /** Null if there was no race. */
   readonly search: Search | null;
-  /** Confidence of an interval with which all verdicts on those left hold at once; undefined where nothing is said of all at once. */
+  /**
+   * The confidence level per interval at which all verdicts on the shortlist hold together; undefined if no joint
+   * confidence is claimed.
+   */
   readonly level?: number;
 }
 
 /**
- * Of many candidates all that may be the advice, and of each architecture the cheapest, to say why it is not. What the budget, the
- * distance or the lack of a copy excludes does not start; what loses data in different ways runs apart, as only a close look judges that.
+ * Reduces many candidates to those that may be recommended, plus the cheapest of each architecture, to explain why it
+ * is not. Candidates excluded by budget, distance or the lack of a data copy do not enter. Those that lose data in
+ * different ways race separately, because only a full evaluation checks the RPO.
  */
 export function shortlist(
   candidates: readonly Candidate[],
@@ -71,7 +84,7 @@ export function shortlist(
     open.push(...left);
     draws += raced.draws;
   }
-  // Where the environment leaves nothing that meets the target, the result says what can be reached.
+  // If the environment makes the target unreachable, the result says what can be reached.
   const needsSteadiest = terms.objectives.budget !== undefined || (hasEnvironment && open.length === 0);
   const steadiest = needsSteadiest ? steadiestOf(fit, terms) : { left: [], draws: 0 };
   for (const one of steadiest.left) kept.add(one);
@@ -85,13 +98,16 @@ export function shortlist(
     replications: draws,
     years: draws * YEARS,
   };
-  // How long one is down is told in any case.
+  // Downtime is always reported, so it counts as one verdict.
   const verdicts = kept.size * (1 + limitsOf(without(terms, "availability")).length);
   const level = levelOfEach(verdicts, ALPHA / 2);
   return { candidates: candidates.filter((one) => kept.has(one)), search, level };
 }
 
-/** The variants of a cluster that race: the cheapest in total and, in case it misses an availability target, those with less downtime. */
+/**
+ * Lists the variants of a cluster that enter the race: the cheapest in total and, in case it misses an availability
+ * target, those with less downtime.
+ */
 function listContendingVariants(candidate: Candidate, terms: Terms): Candidate[] {
   const variants = listPlausibleVariants(candidate, terms);
   const totals = variants.map((one) => priceWithoutFailures(one, terms));
@@ -100,13 +116,13 @@ function listContendingVariants(candidate: Candidate, terms: Terms): Candidate[]
   return variants.slice(first, terms.objectives.availability === undefined ? first + 1 : undefined);
 }
 
-/** Does a race tell of every objective whether it is kept, or keep apart what differs in it? */
+/** Whether a race can handle every objective, by checking it or by separating the candidates that differ in it. */
 const isTold = (terms: Terms): boolean =>
   stated(terms)
     .map(objectiveNamed)
     .every(({ by, limits, apart }) => by === "purchase" || limits || apart);
 
-/** Of what the budget buys those that are least down: the cheapest in total says nothing of them. */
+/** Races the affordable candidates for the least downtime, which the race for cost says nothing about. */
 function steadiestOf(fit: readonly Candidate[], terms: Terms) {
   const held = fit.some(({ exposure }) => exposure) ? without(terms, "availability") : terms;
   const contenders = fit.map((one) => contenderOf(findStrongestVariant(one, terms), held, "uptime"));
@@ -114,7 +130,7 @@ function steadiestOf(fit: readonly Candidate[], terms: Terms) {
   return { left: left.slice(0, STEADIEST).map((i) => fit[i]!), draws };
 }
 
-/** What is asked of a race of these, of which the best is excluded with a probability of at most `alpha`. */
+/** Returns the options for a race of these candidates that eliminates the best with probability at most `alpha`. */
 export const raceOf = (group: readonly Candidate[], terms: Terms, alpha = ALPHA / 2): Race => ({
   alpha,
   zones: [COST, ...limitsOf(terms).map(({ zone }) => zone)],

@@ -4,12 +4,15 @@ import type { Flip } from "../../results/plan.js";
 import { cheapest, estimateTotal, insteadText, type Market, withEveryVariant } from "../candidates/search.js";
 import { asking, type Judgement, judge, type Terms } from "../evaluation/judge.js";
 
-/** As share of the unavailability, on this side of an availability at which the advice flips. */
+/** The relative offset in unavailability at which the near side of a break-even point is checked. */
 const ASIDE = 1e-6;
-/** What is said to change must be so a hundredth beyond it: a smaller difference nobody asks for. */
+/** A change of recommendation must hold 1% beyond the break-even point; smaller differences do not matter. */
 const BEYOND = 1.01;
 
-/** Availabilities at which something else is advised: where something cheaper is enough, and where the chosen one no longer is. */
+/**
+ * Finds the availability targets at which the recommendation changes: where a cheaper candidate is enough, and where
+ * the chosen one no longer is.
+ */
 export function availabilityFlips(market: Market, chosen: Judgement, terms: Terms): (Flip | null)[] {
   const { availability } = terms.objectives;
   if (availability === undefined) return [];
@@ -28,8 +31,8 @@ export function availabilityFlips(market: Market, chosen: Judgement, terms: Term
 }
 
 /**
- * The flip at an unavailability, if the advice is as it is on this side, and another one on the other: where more is asked than the chosen
- * one surely keeps, that is beyond all that it may keep.
+ * Returns the break-even point at an unavailability, if the recommendation holds on the near side and changes on the
+ * far side. For a stricter target, the far side lies beyond the chosen candidate's whole confidence interval.
  */
 function flipAt(
   market: Market,

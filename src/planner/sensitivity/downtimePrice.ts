@@ -8,18 +8,21 @@ import { findCluster } from "../environment/cluster.js";
 import { judge, type Terms } from "../evaluation/judge.js";
 import { secondsPaid } from "../evaluation/measure.js";
 
-/** Nobody loses more in an hour than so many years of the infrastructure cost: dearer downtime is no threshold to think about. */
+/**
+ * Break-even points at which an hour of downtime costs more than this many years of infrastructure are unrealistic and
+ * not reported.
+ */
 const MOST_YEARS_AN_HOUR = 1000;
-/** On either side of a price at which two candidates cost the same. */
+/** The relative offset at which both sides of a break-even price are checked. */
 const ASIDE = 1e-4;
 
-/** Prices of downtime at which something else costs less in total. */
+/** Finds the downtime costs at which another candidate becomes cheapest in total. */
 export const downtimePriceFlips = (market: Market, chosen: Candidate, terms: Terms): (Flip | null)[] => [
   dearerDowntime(market, chosen, terms),
   cheaperDowntime(market, chosen, terms),
 ];
 
-/** Costs are straight lines over the price of downtime: the nearest line that crosses from above takes over. */
+/** Total cost is linear in the downtime cost, so the first line to cross from above takes over. */
 function dearerDowntime(market: Market, chosen: Candidate, terms: Terms): Flip | null {
   const most = (MOST_YEARS_AN_HOUR * chosen.infrastructure) / HOUR;
   const crossings = crossingsOf(market, chosen, terms).filter(
@@ -39,9 +42,9 @@ function cheaperDowntime(market: Market, chosen: Candidate, terms: Terms): Flip 
 
 interface Crossing {
   readonly other: Candidate;
-  /** Money a second of downtime at which both cost the same. */
+  /** The cost per second of downtime at which both have the same total. */
   readonly at: number;
-  /** True when the other is down longer, as it is paid for. */
+  /** True if the other candidate has more cost-weighted downtime. */
   readonly steeper: boolean;
 }
 
@@ -54,8 +57,8 @@ function crossingsOf(market: Market, chosen: Candidate, terms: Terms): Crossing[
   const own = line(chosen);
   return withEveryVariant(market).candidates.flatMap((other) => {
     const { fixed, down, low, high } = line(other);
-    // Two lines whose slopes cannot be told apart cross nowhere in particular.
-    // Variants of one cluster share its error.
+    // If the slopes do not differ significantly, the crossing is meaningless. Variants of one cluster share its
+    // sampling error.
     const isAlike = findCluster(other) === findCluster(chosen) ? down === own.down : low <= own.high && own.low <= high;
     if (isAlike) return [];
     return [{ other, at: (fixed - own.fixed) / (own.down - down), steeper: down > own.down }];
@@ -81,7 +84,10 @@ function confirmed(
   return { input: "downtimeCost", direction, value: at, surelyAt: at * far, to: other.id, text };
 }
 
-/** Money a second by the time in which it was asked; else, or where that leaves cents, by the shortest in which it is a hundred. */
+/**
+ * Formats a cost per second in the period that the request used. If there is none, or the amount would be below 1, it
+ * uses the shortest period in which the amount is at least 100.
+ */
 function priceText(perSecond: number, currency: string, asked: Period | undefined): string {
   const usual = [HOURLY, DAILY].find(({ seconds }) => perSecond * seconds >= 100) ?? YEARLY;
   const period = asked && perSecond * asked.seconds >= 1 ? asked : usual;

@@ -8,9 +8,10 @@ import { modelFlips } from "./model.js";
 import { recoveryTimeFlips } from "./recoveryTime.js";
 
 /**
- * What would change the advice: found by search, and confirmed by choosing again on both sides, with the judge that chose.
- * @param ofModel whether to move what the cluster itself is like: each step solves every candidate anew.
- * @param looking told before each kind of it, as that may take long.
+ * Finds the input values at which the recommendation changes. Each is found by search and confirmed by choosing again
+ * on both sides.
+ * @param variesModel whether to vary the model's parameters too; each step of that solves every candidate again.
+ * @param onProgress called before each kind of search, as these may be slow.
  */
 export function flipsOf(
   market: Market,

@@ -9,7 +9,10 @@ import type { Asked } from "../question.js";
 import { shortlist } from "../selection/shortlist.js";
 import { settingsOpen } from "../settings/bettered.js";
 
-/** What would have to be allowed, told by what does what is asked then; and how many sites or nodes that takes. */
+/**
+ * For each constraint, describes what the newly feasible candidate needs to be allowed, and how many sites or nodes
+ * that is.
+ */
 const WORDS: Readonly<Record<Constraint, (found: Candidate) => readonly [words: string, value: number]>> = {
   "sites.max": ({ scenario }) => {
     const sites = sitesWithNodes(scenario.spec.sites ?? []).length;
@@ -25,13 +28,13 @@ const WORDS: Readonly<Record<Constraint, (found: Candidate) => readonly [words: 
   "constraints.automaticSiteFailover": () => ["a failover between sites that nobody has to declare", 1],
 };
 
-/** The constraints of which each is in the way by itself: without it something does what is asked. */
+/** Finds each constraint whose removal alone makes a candidate feasible. */
 export function liftingsOf(asked: Asked, considered: readonly Candidate[], seen: Market, terms: Terms): Relaxation[] {
   const known = new Set(considered.map(({ id }) => id));
   return (Object.keys(WORDS) as Constraint[]).flatMap((constraint): Relaxation[] => {
     const free = without(asked, constraint);
     if (!free || (constraint === "constraints.repairContracts" && isBeyondRepair(seen, terms))) return [];
-    // Other settings are for what could be bought anyhow.
+    // Allowing other settings adds no candidates; it tunes the existing ones.
     const isToBuy = constraint !== "constraints.settings";
     const more = isToBuy ? candidatesFor(free).candidates.filter(({ id }) => !known.has(id)) : considered;
     const { candidates, level } = shortlist(more, terms, () => {});
@@ -43,12 +46,12 @@ export function liftingsOf(asked: Asked, considered: readonly Candidate[], seen:
   });
 }
 
-/** Does nothing keep the RPO with writes that are quick enough? No repair makes a copy newer or nearer. */
+/** Whether no candidate meets both the RPO and the write latency. No repair contract makes a copy newer or nearer. */
 const isBeyondRepair = (seen: Market, terms: Terms): boolean =>
   !seen.isShortlist &&
   cheapest(seen, asking(only(terms, "rpo"), "latency", terms.objectives.latency), "thorough") === null;
 
-/** The question without a constraint; null where it has none. */
+/** Returns the context without a constraint; null if that constraint is not in force. */
 function without(asked: Asked, constraint: Constraint): Asked | null {
   const [block, field] = constraint.split(".") as ["sites" | "constraints", string];
   const stated = (asked.needs[block] ?? {}) as Readonly<Record<string, unknown>>;

@@ -5,16 +5,19 @@ import type { Candidate } from "../candidates/candidates.js";
 import { cheapest, insteadText, type Market, shortest } from "../candidates/search.js";
 import type { Terms } from "../evaluation/judge.js";
 
-/** Nobody is wrong about a price by more. */
+/** Prices are assumed to be wrong by no more than this factor. */
 const FURTHEST = 10;
 
-/** Where one may buy machines or rent them: the price of one at which the other way, or fewer of them, costs less. */
+/**
+ * If machines can be bought or rented, finds the machine prices at which the other option, or fewer machines, becomes
+ * cheaper.
+ */
 export function machinePriceFlips(market: Market, chosen: Candidate, terms: Terms): (Flip | null)[] {
   const lists = new Set(market.candidates.map(({ scenario }) => scenario.prices.name));
   return lists.size === 1 ? [] : [...lists].map((list) => flipOf(list, market, chosen, terms));
 }
 
-/** What was chosen loses when its own machines are dearer, or those of another list cheaper. */
+/** The chosen candidate loses if its own machines cost more, or if those of another price list cost less. */
 function flipOf(list: string, market: Market, chosen: Candidate, terms: Terms): Flip | null {
   const isOwn = list === chosen.scenario.prices.name;
   const priceAt = (factor: number) => (isOwn ? factor : 1 / factor);
@@ -32,7 +35,7 @@ function flipOf(list: string, market: Market, chosen: Candidate, terms: Terms): 
   return { input: `${machine}Price`, direction, value, surelyAt: amount * priceAt(found.at), to: to?.id ?? null, text };
 }
 
-/** The market with the machines of one price list so many times as dear. */
+/** Returns the candidate set with the machine prices of one price list multiplied by `factor`. */
 function repriced({ candidates, gauge }: Market, list: string, factor: number): Market {
   const changed = candidates.map((one) => {
     if (one.scenario.prices.name !== list) return one;

@@ -14,20 +14,23 @@ import { boundTotalCost } from "../environment/variants.js";
 import type { Judgement, Terms } from "../evaluation/judge.js";
 import { newGauge } from "../evaluation/measure.js";
 
-/** Something about the cluster that could be otherwise than the scenario has it. */
+/** A model parameter that is varied to find break-even points. */
 interface Lever {
   readonly input: Flip["input"];
-  /** What it is now; undefined where it means nothing to a design. Positive: it is searched by factors. */
+  /**
+   * Returns its current value; undefined if it does not apply to the design. It must be positive, because the search
+   * multiplies it.
+   */
   now(spec: ClusterSpec): number | undefined;
-  /** The design with it so many times as large. */
+  /** Returns the specification with the parameter multiplied by `factor`. */
   times(spec: ClusterSpec, factor: number): ClusterSpec;
-  /** The condition, in words. */
+  /** Describes the break-even condition. */
   says(value: number, direction: Flip["direction"]): string;
 }
 
-/** Nobody is wrong about such figures by more. */
+/** Parameters are assumed to be wrong by no more than this factor. */
 const FURTHEST = 10;
-/** A flip is told to half a per cent, and what then is advised is so a hundredth beyond it. */
+/** A break-even point is located to 0.5%, and the new recommendation is confirmed 1% beyond it. */
 const NARROW = 1.005;
 const BEYOND = 1.01;
 
@@ -85,9 +88,9 @@ const withModes = (spec: ClusterSpec, change: (mode: Mode) => Mode): ClusterSpec
 });
 
 /**
- * How the cluster itself would have to be for other advice: each lever alone is moved until the advice changes. Only among what could
- * be solved, and where nothing had to be looked for in simulated years, neither a recovery time nor a deadline, nor what outages cost that
- * grow dearer: else each step would take as long as the plan.
+ * Finds the model parameter values at which the recommendation changes, varying one parameter at a time. It covers only
+ * solved candidates, and only plans that need no simulated years (for an RTO, a deadline or duration-dependent outage
+ * costs). Otherwise each step would take as long as the plan.
  */
 export function modelFlips(market: Market, judgements: readonly Judgement[], terms: Terms): (Flip | null)[] {
   const [chosen] = judgements;
@@ -98,7 +101,7 @@ export function modelFlips(market: Market, judgements: readonly Judgement[], ter
   const solved = { candidates: market.candidates.filter(isSolved), isShortlist: market.isShortlist === true };
   const unsolved = market.candidates.filter((one) => !isSolved(one)).map((one) => boundTotalCost(one, terms));
   const search = { market: solved, chosen: chosen!.candidate, terms, rivals: Math.min(...unsolved) };
-  // In an environment, the zone of a cluster that is not spread out fails outside the model, where no lever moves it.
+  // With an environment, the zone of an unspread cluster fails outside the model, where no parameter affects it.
   const isMovable = (lever: Lever): boolean => lever !== places || !chosen!.candidate.exposure;
   const searches = LEVERS.flatMap((lever, i) =>
     isMovable(lever) ? [flipBy(search, i, FURTHEST), flipBy(search, i, 1 / FURTHEST)] : [],
@@ -110,7 +113,7 @@ interface Search {
   readonly market: Pick<Market, "candidates" | "isShortlist">;
   readonly chosen: Candidate;
   readonly terms: Terms;
-  /** What the cheapest costs of those that were not solved: from there on one of them might be the advice. */
+  /** The lowest cost bound of the unsolved candidates. Above it, one of them might be the recommendation. */
   readonly rivals: number;
 }
 
@@ -125,9 +128,9 @@ function flipOf(lever: Lever, search: Search, end: number): Flip | null {
   const { near, far } = found;
   const beyond = end > 1 ? far * BEYOND : far / BEYOND;
   const { spec } = chosen.scenario;
-  // Where a restart in place is quicker than a takeover by then, that would be worth a look, and is none of these.
+  // If restarting in place beats failover at that value, the right candidate is not in this set.
   if (quickerInPlace(lever.times(spec, beyond)).length > quickerInPlace(spec).length) return null;
-  // What a short look cannot tell may still be the advice.
+  // A candidate that a quick assessment leaves inconclusive may still be the recommendation.
   const then = moved(lever, market.candidates, chosen, beyond);
   const next = cheapest(then, terms, "thorough")?.candidate;
   if (next?.id === chosen.id) return null;
@@ -139,8 +142,8 @@ function flipOf(lever: Lever, search: Search, end: number): Flip | null {
 }
 
 /**
- * Two factors, close to one another, at one of which the advice stands and at the other not; null where it stands at the end. They are
- * looked for among those few that were seen in its way, and the nearer is then held against all.
+ * Finds two nearby factors between which the recommendation changes; null if it still holds at `end`. It bisects among
+ * the few candidates seen to displace the chosen one, then checks the nearer factor against all.
  */
 function bracketOf(lever: Lever, { market: { candidates }, chosen, terms }: Search, end: number) {
   const inTheWay = (among: readonly Candidate[], factor: number) =>
@@ -160,7 +163,7 @@ function bracketOf(lever: Lever, { market: { candidates }, chosen, terms }: Sear
   return near === end ? null : { near, far };
 }
 
-/** The market as it would be; a repair takes longer under the contract that was chosen, and not under others. */
+/** Returns the candidate set with a parameter scaled. Repair time is scaled only under the chosen repair contract. */
 function moved(lever: Lever, candidates: readonly Candidate[], chosen: Candidate, factor: number): Market {
   const applies = (one: Candidate) => lever !== repairs || one.repairContract === chosen.repairContract;
   const changed = candidates.map((one): Candidate => {

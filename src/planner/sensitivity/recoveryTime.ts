@@ -17,25 +17,29 @@ import {
 import { judge, type Terms } from "../evaluation/judge.js";
 import type { Effort } from "../evaluation/known.js";
 
-/** What is said to change at a recovery time must be so a hundredth beyond it. */
+/** A change of recommendation must hold 1% beyond the break-even RTO. */
 const BEYOND = 1.01;
 
-/** Recovery times at which something else is advised. */
+/** Finds the RTOs at which the recommendation changes. */
 export function recoveryTimeFlips(market: Market, chosen: Candidate, terms: Terms): (Flip | null)[] {
   const { rto } = terms.objectives;
-  // One time can be searched for; of several each would change the advice at another place, depending on the others.
+  // Only a single RTO can be searched. With one per class, each break-even point would depend on the others.
   if (typeof rto === "object") return [];
   return [shorterRto(market, chosen, terms, rto), longerRto(market, chosen, terms, rto)];
 }
 
-/** The shortest recovery time the chosen one surely keeps, the longest it surely does not, and what is advised there. */
+/**
+ * Finds the shortest RTO that the chosen candidate is known to meet, the longest that it is known to miss, and the
+ * recommendation there.
+ */
 function shorterRto(market: Market, chosen: Candidate, terms: Terms, rto: number | undefined): Flip | null {
   const judged = (seconds: number, effort: Effort) => judge(market.gauge, chosen, withRto(terms, seconds), effort);
   const found = shortest((seconds) => judged(seconds, "thorough").feasible, SHORTEST, rto ?? LONGEST);
   if (!found) return rto === undefined ? anyRto(market, chosen, advisedAt(market, terms, LONGEST)) : null;
   if (found.below === null) return null;
   const value = Math.min(roundedUp(found.at), rto ?? LONGEST);
-  // So far below that a short look tells: others of about its speed are then told from it without much work as well.
+  // Go low enough for a quick assessment to be conclusive, so that candidates of similar speed are also cheap to
+  // decide.
   const isPossible = (seconds: number) => judged(seconds, "short").found.rto?.verdict !== "missed";
   const missed = shortest(isPossible, SHORTEST, found.at)?.below ?? SHORTEST;
   const surelyAt = roundedDown(Math.min(missed, value / BEYOND));
@@ -44,7 +48,7 @@ function shorterRto(market: Market, chosen: Candidate, terms: Terms, rto: number
   return { input: "rto", direction: "below", value, surelyAt, to: next?.id ?? null, text };
 }
 
-/** A time, and from where on it can be told, where that is more than a hundredth or two away. */
+/** Formats a break-even time, with its inconclusive range if that is wider than about 2%. */
 function about(value: number, surelyAt: number): string {
   const told = `about ${formatDuration(value)}`;
   return value / surelyAt < BEYOND * BEYOND
@@ -58,7 +62,7 @@ function anyRto(market: Market, chosen: Candidate, next: Candidate | undefined):
   return { input: "rto", direction: "below", value: null, surelyAt: null, to: next?.id ?? null, text };
 }
 
-/** The shortest recovery time that something cheaper surely keeps, and what is advised just above it. */
+/** Finds the shortest RTO that a cheaper candidate is known to meet, and the recommendation just above it. */
 function longerRto(market: Market, chosen: Candidate, terms: Terms, rto: number | undefined): Flip | null {
   if (rto === undefined) return null;
   const own = priced(market, chosen, terms).total;

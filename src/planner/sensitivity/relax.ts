@@ -17,16 +17,17 @@ import { type Effort, knownOf } from "../evaluation/known.js";
 import { secondsDown } from "../evaluation/measure.js";
 import { withAllSettings } from "../settings/bettered.js";
 
-/** An objective that gives. */
+/** A relaxation of an objective, as opposed to a constraint. */
 interface Giving extends Relaxation {
   readonly objective: ObjectiveName;
   readonly after?: Giving;
 }
 
 /**
- * Why nothing is feasible: what each objective excludes by itself, and the least that has to give.
- * @param liftings constraints without which something is.
- * @param nearest of the designs that were not considered the one that would be next.
+ * Explains why nothing is feasible: how many candidates each objective excludes alone, and the smallest relaxations
+ * that help.
+ * @param constraintRelaxations constraints whose removal makes a candidate feasible.
+ * @param nearest the rejected design that came closest.
  */
 export function obstacleOf(
   market: Market,
@@ -53,7 +54,7 @@ export function obstacleOf(
   return { excludes, relaxations, text: textOf(market, terms, excludes, relaxations) };
 }
 
-/** What is asked of disruptions that happen to no candidate: then nothing can be advised, whatever else gives. */
+/** Lists the targets for disruption classes that no candidate models. With one of these, no relaxation can help. */
 const absences = ({ candidates }: Market, terms: Terms): string[] =>
   stated(terms).flatMap((objective) =>
     timesAsked(terms, objective)
@@ -61,7 +62,7 @@ const absences = ({ candidates }: Market, terms: Terms): string[] =>
       .map(({ of }) => `${label(objective)} of ${of} cannot be judged: ${absentText(of!)}`),
   );
 
-/** Of an objective that asks times, these. */
+/** Lists the time targets of an objective; none if it is not a time. */
 const timesAsked = ({ objectives }: Terms, objective: ObjectiveName): OneTime[] =>
   objectiveNamed(objective).gives.to === "search" ? timesIn(objectives[objective] as AskedTime) : [];
 
@@ -82,7 +83,7 @@ function textOf(
   return nearest ? `${most}; the nearest way out: ${nearest.text}` : `${most}; no way out was found`;
 }
 
-/** What most of the downtime begins with even where there is the least of it, if that is nothing that fails with a node. */
+/** Names the cause of most of the downtime of the most available candidate, unless that is a node failure mode. */
 function floorText({ candidates, gauge }: Market): string {
   const down = (candidate: Candidate) => secondsDown(gauge.measure(candidate));
   const steadiest = minBy(candidates, down);
@@ -95,15 +96,19 @@ function floorText({ candidates, gauge }: Market): string {
   return `, as even of the least downtime ${Math.floor(100 * part)} % begins with ${most.name}, which more nodes do not help`;
 }
 
-/** "excludes 7 of 9 candidates". */
+/** Formats an exclusion count, as in "excludes 7 of 9 candidates". */
 export function excluding({ candidates, unclear }: Obstacle["excludes"][number], all: number): string {
   const told = `excludes ${candidates === all ? "all" : candidates} of ${all} candidates`;
   return unclear > 0 ? `${told} (${unclear} more: too close to tell)` : told;
 }
 
+/** Returns the name of an objective for use in a sentence, such as "the RTO". */
 export const label = (objective: ObjectiveName): string => objectiveNamed(objective).label;
 
-/** @param ways what these lead to has had a thorough look, and is counted by that. */
+/**
+ * Counts the candidates that one objective excludes alone.
+ * @param relaxations the candidates that these lead to were assessed thoroughly, and are counted by that assessment.
+ */
 function excludedBy(
   { candidates, gauge }: Market,
   terms: Terms,
@@ -121,7 +126,7 @@ function excludedBy(
   return { objective, candidates: out.length - unclear, unclear };
 }
 
-/** The least that an objective has to give, the others held; null: nothing that it gives is enough. */
+/** Finds the smallest relaxation of one objective that makes a candidate feasible; null if none does. */
 function relaxation(
   market: Market,
   terms: Terms,
@@ -143,10 +148,13 @@ function relaxation(
   }
 }
 
-/** Nobody buys more to reach less than a hundredth further. */
+/** A gain of less than 1% does not justify a more expensive candidate. */
 const SAME = 1.01;
 
-/** What the best of all that do everything else surely keeps; of equals the cheapest. */
+/**
+ * Relaxes an objective to the best value that a candidate meeting all others is known to attain. Ties go to the
+ * cheapest.
+ */
 function reached(market: Market, terms: Terms, objective: ObjectiveName, gives: Reach<unknown>): Giving | null {
   const free = without(terms, objective);
   const asked = terms.objectives[objective];
@@ -170,8 +178,8 @@ function reached(market: Market, terms: Terms, objective: ObjectiveName, gives: 
 const turned = (gives: Reach<unknown>, value: number): number => gives.turned?.(value) ?? value;
 
 /**
- * The shortest time with which something is feasible: short looks find the candidate, of those within 3 % the cheapest,
- * and a thorough one says from which time on it surely is.
+ * Finds the shortest time at which a candidate is feasible. Quick assessments find the candidate (the cheapest within
+ * 3%), and a thorough one finds the time that it is known to meet.
  */
 function longerTime(
   market: Market,
@@ -193,7 +201,7 @@ function longerTime(
   }
   const found = best && from(best.candidate, "thorough", best.value);
   if (!best || !found) return null;
-  // Other settings may keep a shorter one. Where years have to be simulated for that, they are tried on this candidate alone.
+  // Tuning may achieve a shorter time. If that requires simulated years, it is tried on this candidate only.
   const isKept = (seconds: number) => cheapest(market, at(terms, seconds), "short") !== null;
   const cluster = market.asked && withAllSettings(market.asked, findCluster(best.candidate), at(terms, found.at));
   const set = cluster && withPractices(cluster, best.candidate.practices);
@@ -207,16 +215,19 @@ function longerTime(
   return { objective, ...one, value, to: to.id, text };
 }
 
-/** By what factor a dearer candidate must be quicker to count as the nearer way out. */
+/** The factor by which a more expensive candidate must be faster to be the better relaxation. */
 const CLEARLY = 1.03;
 
-/** Where no single objective is enough: two, else as many as it takes. */
+/** If relaxing one objective is not enough, relaxes two, or else as many as needed. */
 function several(market: Market, terms: Terms): Giving[] {
   const pairs = inPairs(market, terms);
   return pairs.length > 0 ? pairs : inTurn(market, terms);
 }
 
-/** Objectives are asked one after another, times class by class; each that cannot be kept beside those before gives as far as it must. */
+/**
+ * Adds the objectives one by one, and time targets class by class. Each that cannot be met along with the earlier ones
+ * is relaxed as far as needed.
+ */
 function inTurn(market: Market, terms: Terms): Giving[] {
   const parts = stated(terms).flatMap((objective) => {
     const times = timesAsked(terms, objective).filter(({ of }) => of !== undefined);
@@ -236,14 +247,14 @@ function inTurn(market: Market, terms: Terms): Giving[] {
   return last ? [last] : [];
 }
 
-/** One that gives once another has. */
+/** Combines two relaxations that are applied one after the other. */
 const following = (after: Giving, found: Giving): Giving => ({
   ...found,
   after,
   text: `${after.text.replace(/, with .*/, "")} and ${found.text}`,
 });
 
-/** One objective gives as far as it must without a second, and then that one. */
+/** For each pair of objectives, relaxes the first as far as needed while ignoring the second, and then the second. */
 function inPairs(market: Market, terms: Terms): Giving[] {
   return stated(terms).flatMap((first) =>
     stated(terms).flatMap((second): Giving[] => {
@@ -254,7 +265,7 @@ function inPairs(market: Market, terms: Terms): Giving[] {
   );
 }
 
-/** The terms with one of them relaxed. */
+/** Returns the requirements with a relaxation applied. */
 function given(terms: Terms, { objective, of, value }: Pick<Giving, "objective" | "of" | "value">): Terms {
   switch (objectiveNamed(objective).gives.to) {
     case "reach":
@@ -268,7 +279,7 @@ function given(terms: Terms, { objective, of, value }: Pick<Giving, "objective" 
   }
 }
 
-/** By what factor the objectives have to give. */
+/** Returns the combined factor by which a chain of relaxations loosens the objectives. */
 function stretch(change: Giving, terms: Terms): number {
   return factor(change, terms) * (change.after ? stretch(change.after, terms) : 1);
 }
@@ -282,7 +293,7 @@ function factor({ objective, of, value }: Giving, { objectives }: Terms): number
     case "search":
       return value / Math.max((of ? askedOf(asked as AskedTime, of) : (asked as number)) ?? 0, 1e-9);
     case "drop":
-      // Nobody knows how much later; so it comes last.
+      // The size of this relaxation is unknown, so it sorts last.
       return Number.MAX_VALUE;
   }
 }

@@ -9,19 +9,19 @@ import { block, type Document } from "../document.js";
 import { planPresets } from "./planPresets.js";
 import type { Settable, Setting } from "./setting.js";
 
-/** How often people have copies made: a day is divided evenly. Seconds. */
+/** Common backup intervals, in seconds. Each divides a day evenly. */
 const USUAL = [
   ...[24, 12, 8, 6, 4, 3, 2, 1].map((hours) => hours * HOUR),
   ...[30, 15, 10, 5, 1].map((n) => n * MINUTE),
 ];
 
-/** How old the data may be that is gone back to; infinite where nobody asks. Seconds. */
+/** Returns the maximum age of restored data that the RPO allows, in seconds; infinite if no RPO applies. */
 function oldestAllowed({ terms, candidate }: Settable): number {
   const asked = timesIn(terms.objectives.rpo).filter(({ of }) => restoredFrom(candidate, of).length > 0);
   return Math.min(...asked.map(({ seconds }) => seconds));
 }
 
-/** The longest interval after which a copy that takes so long is never older than allowed; undefined where none is short enough. */
+/** Returns the longest common interval that keeps a copy within the allowed age; undefined if none is short enough. */
 const longestWithin = (allowed: number, takes: number): number | undefined =>
   USUAL.find((every) => takes + every <= allowed);
 
@@ -34,11 +34,11 @@ function chooseBackupInterval(allowed: number, takes: number): number | undefine
   return [longestWithin(allowed, takes) ?? 0, ...roundedDown].find((every) => every > 0 && every >= 2 * takes);
 }
 
-/** Is there no backup that is ever gone back to, or none that is too old for that? */
+/** Whether every backup that a candidate may restore from is within the allowed age. */
 const isFine = (candidate: Candidate, allowed: number): boolean =>
   restoredFrom(candidate).every((copy) => oldest(copy) <= allowed);
 
-/** `backup:` with one thing more. What the needs say of it counts more than the file, and less than what has been set. */
+/** Returns `backup:` with more fields. The needs override the file, and earlier tuning overrides the needs. */
 function withBackup({ asked, document }: Settable, more: Document): Document {
   const stated = document.backup === asked.document.backup ? block(block(asked.document.needs).backup) : {};
   return { backup: { ...block(document.backup), ...stated, ...more } };
@@ -99,7 +99,7 @@ export const shippedLogs: Setting = {
     const presets = planPresets(to.asked);
     const usual = presets.seconds("logs shipped every", "settings.logs.every");
     const takes = presets.seconds("backup.logs.takes", "backup.logs.takes");
-    // Where lost data has a price, less of it may be worth that, whatever is asked.
+    // If data loss is priced, reducing it may pay off regardless of the RPO.
     const allowed =
       to.terms.dataLossCost === undefined ? oldestAllowed(to) : Math.min(oldestAllowed(to), usual + takes);
     const often = [usual, ...USUAL.filter((every) => every < usual)].find((every) => takes + every <= allowed);

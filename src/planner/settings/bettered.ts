@@ -13,29 +13,30 @@ import type { Setting } from "./setting.js";
 import { SETTINGS } from "./settings.js";
 
 /**
- * So many purchases are tried with other settings, the cheapest of those that these may help; more where times are asked by class, of which
- * some are kept only by designs between sites.
+ * How many of the cheapest candidates that tuning may help are tried. More are tried with an RTO per class, some of
+ * which only multi-site designs can meet.
  */
 const MOST = { atOnce: 4, byClass: 10 } as const;
 
-/** The question where settings may be changed; undefined where it says that they stay. */
+/** Returns the context if the constraints allow settings to be tuned, and undefined otherwise. */
 export const settingsOpen = (asked: Asked): Asked | undefined =>
   asked.needs.constraints?.settings === false ? undefined : asked;
 
-/** What can be bought, and the question where settings may be changed as well. */
+/** The candidates, with the plan context if settings may be tuned. */
 interface Open {
   readonly candidates: readonly Candidate[];
   readonly gauge: Gauge;
   readonly asked?: Asked | undefined;
 }
 
-/** What settings of each kind may mend. */
+/** The objectives that each kind of setting can help to meet. */
 const MENDS = { data: ["rpo"], downtime: ["availability", "rto"] } as const;
 
 /**
- * The best there is, if settings may be changed as well: of what costs less to have than the best as it stands, the cheapest few that miss
- * nothing but what a setting may mend, or whose outages cost more than one. Where one recovery time for all is missed a short look has
- * to tell: a setting that is only just enough is none to rely on.
+ * Returns the best candidate when settings may be tuned. It tries the cheapest few whose cost bound is below the best
+ * untuned total and that either miss only objectives that a setting can help, or have outages that cost more than a
+ * setting. If a single RTO is missed, a quick assessment must confirm the fix, because a setting that is barely enough
+ * is unreliable.
  */
 export function bettered({ candidates, gauge, asked }: Open, terms: Terms, best: Judgement | null): Judgement | null {
   if (!asked) return best;
@@ -49,10 +50,10 @@ export function bettered({ candidates, gauge, asked }: Open, terms: Terms, best:
   for (const { candidate, floor } of byPrice) {
     const most = found ? totalCost(found, terms) : Number.POSITIVE_INFINITY;
     if (floor >= most) break;
-    // Whether a setting pays on the best purchase is checked however many cheaper ones were tried.
+    // Tuning is always tried on the best candidate, however many cheaper ones were tried.
     const isBest = best !== null && candidate === findCluster(best.candidate);
     if (tried.size >= limit && !isBest) continue;
-    // More nodes and another repair contract mend nothing but the availability.
+    // More nodes or another repair contract help only availability.
     const isRepaired = terms.objectives.availability !== undefined;
     const cluster = isRepaired ? candidate.id : `${candidate.architecture} ${candidate.settings}`;
     if (tried.has(cluster) && !isBest) continue;
@@ -72,7 +73,10 @@ export function bettered({ candidates, gauge, asked }: Open, terms: Terms, best:
   return found;
 }
 
-/** A purchase as it stands, and the settings that may mend all that it misses for less than `most` a year; undefined where none do. */
+/**
+ * Returns the untuned assessment and the settings that may fix all its misses for less than `max` per year; undefined
+ * if there are none.
+ */
 function worthSetting(asked: Asked, candidate: Candidate, gauge: Gauge, terms: Terms, most: number) {
   const open = SETTINGS.filter((setting) => settled(asked, candidate, terms, [setting]));
   const costWith = (setting: Setting) => boundTotalCost(settled(asked, candidate, terms, [setting])!, terms);
@@ -81,7 +85,7 @@ function worthSetting(asked: Asked, candidate: Candidate, gauge: Gauge, terms: T
   if (!all || !mendAll(open, misfits(candidate, terms))) return undefined;
   const variant = choosePractices(gauge, candidate, terms);
   if (!mendAll(open, judge(gauge, variant, without(terms, "rto"), "thorough").misses)) return undefined;
-  // With all that can be set its outages cost the least, and without any of it it is cheapest to have.
+  // Lower bound: the outage cost with all settings applied, plus the infrastructure cost with none.
   const best = choosePractices(gauge, all, terms);
   const { total: least } = priceOf(best, gauge.measure(best), terms);
   if (cautious(least) - all.infrastructure + candidate.infrastructure >= most) return undefined;
@@ -93,13 +97,16 @@ function worthSetting(asked: Asked, candidate: Candidate, gauge: Gauge, terms: T
   return settings.length === 0 ? undefined : { plain, settings };
 }
 
-/** Is there a setting among these for each thing that is missed? */
+/** Whether every missed objective can be helped by one of these settings. */
 function mendAll(settings: readonly Setting[], misses: Judgement["misses"]): boolean {
   const mended: readonly string[] = settings.flatMap(({ helps }) => MENDS[helps]);
   return misses.every(({ objective }) => mended.includes(objective));
 }
 
-/** All that may help; of these whatever can be left out again, the dearest first. Null where all of them together are not enough. */
+/**
+ * Applies all the settings, then removes those that are not needed, most expensive first (backward elimination).
+ * Returns null if all together are not enough.
+ */
 function fewest(
   settings: readonly Setting[],
   judged: (settings: readonly Setting[]) => Judgement,
@@ -118,17 +125,17 @@ function fewest(
   return best;
 }
 
-/** Is it for something that is missed, or that costs money? */
+/** Whether a setting addresses a missed objective or a priced loss. */
 function mayHelp({ helps }: Setting, { misses }: Judgement, terms: Terms): boolean {
   const mends: readonly string[] = MENDS[helps];
   const isPaid = helps === "data" ? terms.dataLossCost !== undefined : terms.downtimeCost > 0 || terms.slaCredit;
   return isPaid || misses.some(({ objective }) => mends.includes(objective));
 }
 
-/** Purchases with what was set on them, by the words for it. */
+/** Tuned candidates, by untuned candidate and label. */
 const known = remembered((_: Candidate) => new Map<string, Candidate | undefined>(), new WeakMap());
 
-/** A purchase with these settings; undefined where none of them means anything to it, or is not so already. */
+/** Returns a candidate with these settings applied; undefined if none of them changes anything. */
 function settled(asked: Asked, plain: Candidate, terms: Terms, settings: readonly Setting[]): Candidate | undefined {
   const way = settings.reduce((so, setting): Way => {
     const document: Document = { ...asked.document, ...plain.changes, ...so.changes };
@@ -139,11 +146,11 @@ function settled(asked: Asked, plain: Candidate, terms: Terms, settings: readonl
   return getOrCompute(known(plain), way.words, () => withWay(asked, plain, way));
 }
 
-/** A purchase with all that could be set on it at once; undefined where nothing could. */
+/** Returns a candidate with every applicable setting applied; undefined if none applies. */
 export const withAllSettings = (asked: Asked, plain: Candidate, terms: Terms): Candidate | undefined =>
   settled(asked, plain, terms, SETTINGS);
 
-/** A purchase with all that could be set on it, in every combination. */
+/** Returns a candidate with every combination of the applicable settings. */
 export function withAnySettings(asked: Asked, plain: Candidate, terms: Terms): Candidate[] {
   const open = SETTINGS.filter((setting) => settled(asked, plain, terms, [setting]));
   return listSubsets(open).flatMap((settings) => settled(asked, plain, terms, settings) ?? []);

@@ -5,14 +5,16 @@ import { block } from "../document.js";
 import { planPresets } from "./planPresets.js";
 import { type Setting, withHours } from "./setting.js";
 
-/** Who is on call decides by a written rule, and asks nobody: that a site is lost, or that a server is rebuilt. */
+/**
+ * A written rule lets the on-call operator declare a site lost, or a server in need of a rebuild, without escalating.
+ */
 export const declaration: Setting = {
   varies: "how soon a person decides that another site takes over, or that a server is rebuilt",
   costs: "`staffHour`: {settings.declaration.hours} hours a year",
   helps: "downtime",
   on({ asked, terms, candidate, document }) {
     const { recovery, backup } = candidate.scenario.spec;
-    // However soon somebody decides, data has to be restored.
+    // Deciding sooner does not help if the restore alone exceeds the RTO.
     const soonest = Math.min(...timesIn(terms.objectives.rto).map(({ seconds }) => seconds));
     if (!recovery && backup.restore.mean > soonest) return undefined;
     const section = recovery ? "recovery" : candidate.design.recoveryPoint === "backup" ? "backup" : undefined;

@@ -4,7 +4,7 @@ import { block, type Document } from "../document.js";
 import { planPresets } from "./planPresets.js";
 import { type Settable, type Setting, withHours } from "./setting.js";
 
-/** A takeover is tried on purpose: what would have made one fail is found before it is needed, as far as a drill finds it. */
+/** Regular failover drills find some of the faults that would make a real failover fail. */
 export const drills: Setting = {
   varies: "whether a takeover is practised, so that more of them work by themselves",
   costs: "`staffHour`: {settings.drill.hours} hours every {settings.drill.every}",
@@ -23,7 +23,7 @@ export const drills: Setting = {
   },
 };
 
-/** What works more surely: the takeover of a cluster, or each step with which another site takes over. */
+/** Returns the changes that raise the success rate of a cluster's failover, or of each step of a site failover. */
 function practised({ candidate, document }: Settable, after: (works: number) => number): Document | undefined {
   const { secondSite, failsOver, placesPods } = architectureNamed(candidate.architecture)!;
   const { takeover, recovery } = candidate.scenario.spec;
@@ -43,5 +43,5 @@ function practised({ candidate, document }: Settable, after: (works: number) => 
   return { coverage: share(after(takeover.coverage)) };
 }
 
-/** As it is written: `98.95%`. */
+/** Formats a fraction as a scenario value: `98.95%`. */
 const share = (value: number): string => `${Number((100 * value).toPrecision(6))}%`;

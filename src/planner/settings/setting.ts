@@ -4,28 +4,28 @@ import type { Document } from "../document.js";
 import type { Terms } from "../evaluation/judge.js";
 import type { Asked } from "../question.js";
 
-/** What a setting is tried on. */
+/** The candidate that a setting is tried on, with its context. */
 export interface Settable {
   readonly asked: Asked;
   readonly terms: Terms;
-  /** A purchase as one would have it anyway. */
+  /** The untuned candidate. */
   readonly candidate: Candidate;
-  /** Its scenario as it is written, with all that has been set before. */
+  /** Its raw scenario, including the settings applied so far. */
   readonly document: Document;
 }
 
-/** Something that can be set, or had for little, on what is bought. A plan looks at it before it buys more. */
+/** A configuration change or inexpensive add-on that a plan tries before buying more hardware. */
 export interface Setting {
-  /** What is varied, and what that costs: a row in the docs. */
+  /** What is varied and what it costs, for a row in the docs. */
   readonly varies: string;
   readonly costs: string;
-  /** What it may mend: how old the data is that is gone back to, or how long one is down. */
+  /** What it can improve: the recovery point or the downtime. */
   readonly helps: "data" | "downtime";
-  /** How it would be set; undefined where it means nothing, or is so already. */
+  /** Returns the change to make; undefined if the setting does not apply or is already in effect. */
   on(to: Settable): Way | undefined;
 }
 
-/** Hours a year that people spend on a setting, on top of those that others take. */
+/** Returns the change that adds staff hours per year to those already in a document. */
 export const withHours = ({ staffHours = 0 }: Document, more: number): Document => ({
   staffHours: Number((Number(staffHours) + more).toPrecision(4)),
 });

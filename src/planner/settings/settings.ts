@@ -4,7 +4,7 @@ import { drills } from "./drills.js";
 import type { Setting } from "./setting.js";
 import { timeouts } from "./timeouts.js";
 
-/** Everything that a plan may set on what is bought, the cheapest first. */
+/** Every setting that a plan may tune, cheapest first. */
 export const SETTINGS: readonly Setting[] = [
   backupInterval,
   backupPlace,

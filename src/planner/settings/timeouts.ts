@@ -2,7 +2,7 @@ import { namesUnder } from "../../input/presets/presets.js";
 import { block } from "../document.js";
 import type { Setting } from "./setting.js";
 
-/** Timeouts of the cluster software that are longer than they have to be, where its makers or those who run it name shorter ones. */
+/** Shortens a platform's timeouts to the values that its vendor or its operators recommend. */
 export const timeouts: Setting = {
   varies: "timeouts and tolerations of the cluster software, down to what its makers name (`settings.platforms`)",
   costs: "nothing; a short silence is then taken for a loss sooner",

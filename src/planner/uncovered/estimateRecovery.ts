@@ -12,7 +12,7 @@ import { restoredFrom } from "../../objectives/loss/losses.js";
 import { restoresBackup } from "../../study/cost.js";
 import type { Candidate } from "../candidates/candidates.js";
 
-/** What one kind of incident comes to, in seconds, in the share of incidents that the objectives ask for. */
+/** The recovery time and data loss of one kind of incident, in seconds, at the quantile that the objectives require. */
 export interface Outcome {
   readonly recoveryTime: number;
   readonly dataAge: number;
@@ -28,7 +28,7 @@ interface Path {
   readonly manual?: Law;
 }
 
-/** The share of incidents that must meet an objective, if they happen every so many seconds on average. */
+/** Returns the fraction of incidents that must meet an objective, given their mean interval in seconds. */
 const findRequiredShare = ({ compliance }: Terms, every: number): number =>
   typeof compliance === "number" ? compliance : Math.max(0, 1 + (log(compliance.years) * every) / YEAR);
 

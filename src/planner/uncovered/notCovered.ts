@@ -21,7 +21,7 @@ import { backupInterval, shippedLogs, snapshots } from "../settings/backups.js";
 import { settingsOpen } from "../settings/bettered.js";
 import { estimateCorruption, estimateDisruption, estimateSiteLoss, type Outcome } from "./estimateRecovery.js";
 
-/** One way to meet a class of disruption, with what it would cost a year beyond the recommendation. */
+/** One way to cover a disruption class, with its annual cost on top of the recommendation. */
 interface Remedy extends Outcome {
   readonly name: string;
   readonly extraCost: number;
@@ -32,7 +32,7 @@ interface Subject {
   readonly asked: Asked;
   readonly terms: Terms;
   readonly chosen: Candidate;
-  /** The objectives that have no class, in seconds; infinite for one that has, or is not asked. */
+  /** The RTO and RPO in seconds; infinite if one is given per class or not at all. */
   readonly rto: number;
   readonly rpo: number;
 }
@@ -90,7 +90,10 @@ function explainShortfall({ rto, rpo }: Subject, remedies: readonly Remedy[]): s
   return Number.isFinite(newest) && newest > rpo ? `; up to ${formatDuration(newest)} of data are lost` : "";
 }
 
-/** The recommended cluster with more in its scenario, as it is and with each setting that keeps its backup newer. */
+/**
+ * Lists the recommended cluster with the given changes as remedies: untuned, and with each setting that keeps its
+ * backup fresher.
+ */
 function listBackupRemedies(
   { asked, terms, chosen }: Subject,
   changes: Candidate["changes"],
@@ -115,7 +118,10 @@ function listCorruptionRemedies(subject: Subject): Remedy[] {
   return listBackupRemedies(subject, { corruption }, (one) => estimateCorruption(one, subject.terms.objectives));
 }
 
-/** Waiting for the zone or region to come back, or else the smallest designs that have nodes elsewhere. */
+/**
+ * Lists the remedies for losing a zone or region: waiting for it to come back, or else the smallest designs with nodes
+ * elsewhere.
+ */
 function listSiteRemedies(subject: Subject, kind: "zone" | "region"): Remedy[] {
   const { asked, terms, chosen, rto, rpo } = subject;
   const estimate = (one: Candidate): Outcome => estimateSiteLoss(one, kind, terms.objectives);
@@ -141,7 +147,8 @@ function listSiteRemedies(subject: Subject, kind: "zone" | "region"): Remedy[] {
         plusTraffic,
         ...estimate(one),
       }));
-  // A design that fails over has to go on doing so after the loss of a node, which one with a second site leaves to a person.
+  // An HA design must keep failing over automatically after a node loss, which a design with a standby site leaves to
+  // an operator.
   const own = architectureNamed(chosen.architecture)!;
   const alike = own.strategy === "ha" ? listRemedies(own) : [];
   if (alike.some((one) => covers(subject, one))) return alike;
@@ -149,7 +156,10 @@ function listSiteRemedies(subject: Subject, kind: "zone" | "region"): Remedy[] {
   return [...inPlace, ...alike, ...others.flatMap(listRemedies)];
 }
 
-/** An architecture in several places under the recommended repair contract, at the smallest sizes that could outlast the loss of one. */
+/**
+ * Lists an architecture spread over several failure domains, with the recommended repair contract, at the smallest
+ * sizes that could survive the loss of one.
+ */
 function listSpreadDesigns(asked: Asked, architecture: Architecture, chosen: Candidate): Candidate[] {
   if (barredBy(asked, architecture) ?? tornBy(asked, architecture)) return [];
   const contracts = contractsFor(asked).filter(({ words }) => words === chosen.repairContract);

@@ -18,8 +18,9 @@ interface Rack {
 }
 
 /**
- * Who decides between two nodes that do not hear each other, where a network is said to fail and nobody is said to decide. Nodes are
- * spread over the racks there are. Of two sites a person decides which one is lost, or a vote at a third one.
+ * Lists the ways to arbitrate between two partitioned nodes, if the scenario models a network but specifies neither
+ * quorum nor fencing. Nodes are spread over the available racks. Between two sites, either an operator or a witness at
+ * a third site decides.
  */
 export function arbiters(asked: Asked, design: Traits, nodes: number): readonly Way[] {
   const { document, needs } = asked;
@@ -44,7 +45,7 @@ export function arbiters(asked: Asked, design: Traits, nodes: number): readonly 
   ];
 }
 
-/** The network with as many nodes as there are, as evenly over its racks as they go. */
+/** Returns the network with the nodes spread as evenly as possible over its racks. */
 function spread(network: Document, nodes: number): Document {
   const racks = network.racks as readonly Rack[] | undefined;
   const filled = racks?.map((rack, i) => ({ ...rack, nodes: splitEvenly(nodes, racks.length, i) }));

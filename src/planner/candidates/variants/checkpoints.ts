@@ -13,8 +13,8 @@ export const howOftenSaved: Varied = {
 };
 
 /**
- * How often a job saves its work: as the scenario has it, and as often as interruptions make it best, or more often where less may be
- * lost at once.
+ * Lists a job's checkpoint intervals to consider: the scenario's, and either the optimal one or a shorter one that the
+ * RPO requires.
  */
 export function checkpoints(asked: Asked, job: Document): readonly Way[] {
   const written = (asked.document.checkpoints ?? {}) as Document;
@@ -30,8 +30,8 @@ export function checkpoints(asked: Asked, job: Document): readonly Way[] {
 }
 
 /**
- * The longest interval, in whole seconds, with which no interruption undoes more than the RPO allows; undefined where the best one is
- * shorter still, and where none is short enough.
+ * Returns the longest interval, in whole seconds, at which no interruption loses more work than the RPO allows.
+ * Undefined if the optimal interval is shorter still, or if none is short enough.
  */
 function longestWithin(asked: Asked, best: Document): number | undefined {
   const lasting = timesIn(asked.base.objectives.rpo).filter(({ of }) => of !== "corruption");

@@ -12,12 +12,15 @@ export const howCopied: Varied = {
   keptBy: "`sites.writeWithin`",
 };
 
-/** When a write counts, from the safest. Sites do not tell the second from the first: what is there takes over when it is told to. */
+/**
+ * Replication modes, safest first. Multi-site designs do not distinguish semi-sync from sync, since the other site
+ * takes over only when told to.
+ */
 const MODES = { sync: "synchronous copy", "semi-sync": "semi-synchronous copy", async: "copy that lags" } as const;
 
 /**
- * How the data gets to where it is taken over: over storage that all nodes share, as long as they stand close together, or by a copy,
- * which writes wait for or not. Null where a design has no way to.
+ * Lists the ways in which data reaches a standby: shared storage if the nodes are close together, or synchronous or
+ * asynchronous replication. Returns null if the design supports none for this placement.
  */
 export function copies({ document, base }: Asked, design: Traits, placement: Placement): readonly Way[] | null {
   const { distance: metres } = placement;
@@ -28,9 +31,9 @@ export function copies({ document, base }: Asked, design: Traits, placement: Pla
   if (!keepsCopies(design)) return placement.isFar ? null : [without];
   if (!written && !placement.isFar) return [AS_IT_IS];
   const { distance = metres && `${metres / 1000}km`, line, writeWithin = withinAsked(document) } = written ?? {};
-  // Beside one another the copy is near, however far the other places are.
+  // Within one failure domain the replica is close, however far away the other domains are.
   const away = placement.places === 1 ? {} : { distance, line };
-  // The zones of a region are near enough for every write to wait for its replica.
+  // The zones of a region are close enough for synchronous replication.
   const isOpen = (mode: string): boolean =>
     placement.isSpread && !written ? mode === "sync" : mode !== "semi-sync" || !spansSites(design);
   const modes = Object.entries(MODES).filter(([mode]) => isOpen(mode));
@@ -40,7 +43,7 @@ export function copies({ document, base }: Asked, design: Traits, placement: Pla
   });
 }
 
-/** How long the needs let a write wait for another site, as it is written. */
+/** Returns the raw value of `needs.sites.writeWithin`: how long a write may wait for another site. */
 function withinAsked({ needs }: Document): unknown {
   const { sites } = (needs ?? {}) as { readonly sites?: { readonly writeWithin?: unknown } };
   return sites?.writeWithin;

@@ -16,19 +16,19 @@ export const whereNodesStand: Varied = {
   keptBy: "`sites.max`, `sites.distances`",
 };
 
-/** Nodes in so many places are one loss away from the others. Further places are considered only where they save nodes. */
+/** Spreading over this many failure domains tolerates the loss of one. More are considered only if they save nodes. */
 export const MOST_PLACES = 3;
 
-/** Different places to choose from. */
+/** The maximum number of failure domains whose combinations are tried. */
 const MOST_COMBINED = 8;
 
-/** Nodes that stand in some of the places there are. */
+/** An assignment of nodes to some of the available failure domains. */
 export interface Placement extends Way {
-  /** How many places hold nodes; 0 where nothing is said of places. */
+  /** The number of failure domains that hold nodes; 0 if none are specified. */
   readonly places: number;
-  /** True where these are too far apart for storage that both reach. */
+  /** True if the domains are too far apart for shared storage. */
   readonly isFar: boolean;
-  /** Metres that a write goes to another place; absent where nobody says. */
+  /** Meters that a write travels to another domain; absent if unspecified. */
   readonly distance?: number | undefined;
   /** True if the plan itself spreads the nodes over the zones or racks of its environment. */
   readonly isSpread?: boolean;
@@ -36,13 +36,14 @@ export interface Placement extends Way {
 
 const NOWHERE: Placement = { ...AS_IT_IS, places: 0, isFar: false };
 
-/** Places that are facilities of their own: between them no storage is shared. */
+/** The kinds of failure domain that are separate facilities, which cannot share storage. */
 export const FAR: readonly DomainKind[] = ["region", "zone", "site"];
 
 /**
- * Where a design's nodes could stand: in one place, or spread evenly over two or three. Which of several places that are alike
- * makes no difference, so that only one choice of them is tried.
- * @param spread a number of places that the nodes are sized for; if it is above three, the most reliable ones are tried as well.
+ * Lists the placements of a design's nodes: in one failure domain, or evenly over two or three. Of equivalent domains
+ * only one selection is tried.
+ * @param spread the number of domains that the nodes are sized for; above three, that many of the most reliable ones
+ * are tried as well.
  */
 export function placements(asked: Asked, design: Traits, nodes: number, spread = 0): readonly Placement[] {
   const places = placesIn(asked);
@@ -55,14 +56,14 @@ export function placements(asked: Asked, design: Traits, nodes: number, spread =
   const isOpen = (chosen: readonly WrittenDomain[]): boolean =>
     chosen.length >= least &&
     (chosen.length <= allowed || !areApart(chosen)) &&
-    // How far two others are from one another nobody says.
+    // Distances are known only from the first domain.
     (chosen.length === 1 || distances.size === 0 || chosen.includes(places[0]!));
   const found = new Map<string, Placement>();
   const nearest = nearestFirst(places, distances);
   const wide = spread > MOST_PLACES && !design.secondSite ? [mostReliable(nearest, asked.base).slice(0, spread)] : [];
   for (const chosen of [...subsets(worthwhile(nearest, asked.base), Math.min(most, nodes)), ...wide]) {
     if (!isOpen(chosen)) continue;
-    // Of two unlike sites either may be the one that serves.
+    // If two sites differ, either may be the primary.
     for (const order of design.secondSite ? [chosen, chosen.toReversed()] : [chosen]) {
       const alike = order.map(nameless);
       const likeness = JSON.stringify(design.secondSite ? alike : alike.sort());
@@ -76,9 +77,10 @@ export function placements(asked: Asked, design: Traits, nodes: number, spread =
 }
 
 /**
- * Spreads nodes over the zones or racks of the environment, unless the question has places of its own: over two, or three for a quorum.
- * @param enough where several nodes must serve, the sizes that outlast the loss of one of so many domains, fewest domains first. A smaller
- * cluster is not spread, since that would only add ways to fail.
+ * Spreads nodes over the zones or racks of the environment, unless the request has its own failure domains: over two,
+ * or three for a quorum.
+ * @param enough if several nodes must serve, the sizes that survive the loss of one domain, fewest domains first. A
+ * smaller cluster is not spread, since that would only add ways to fail.
  */
 export function spreadOut(
   asked: Asked,
@@ -97,17 +99,23 @@ export function spreadOut(
     });
 }
 
-/** How many domains a design can be spread over: those of the question, or else the zones or racks of its environment. */
+/**
+ * Counts the domains that a design can be spread over: those of the request, or else the zones or racks of its
+ * environment.
+ */
 export function countSpreadDomains(asked: Asked, design: Traits): number {
   const kinds = placesOf(asked) === 0 ? listSpreadKinds(asked, design) : [];
   const available = kinds.length > 0 ? MOST_PLACES : placesOf(asked);
   return kinds.includes("rack") ? available : Math.min(available, mostSites(asked, design).most);
 }
 
-/** How many places there are to choose from; where they lie in one another, those that stay as they are written. */
+/** Counts the failure domains to choose from. Nested domains stay as written and count as two. */
 export const placesOf = (asked: Asked): number => placesIn(asked)?.length ?? 2;
 
-/** Places of the scenario, each with nodes or free; null where they lie in one another, and stay as they are written. */
+/**
+ * Lists the failure domains to choose from, whether or not they hold nodes. Returns null for nested domains, which stay
+ * as written.
+ */
 function placesIn({ document, base, needs }: Asked): WrittenDomain[] | null {
   const written = document.sites as readonly WrittenDomain[] | undefined;
   if (written) return written.some(({ inside }) => inside) ? null : [...written];
@@ -119,16 +127,17 @@ function placesIn({ document, base, needs }: Asked): WrittenDomain[] | null {
 
 const ORDINALS = ["first", "second", "third"] as const;
 
-/** The places whose loss is asked about, the largest first. */
+/** Lists the kinds of failure domain for which an RTO or RPO is given, largest first. */
 export function kindsAsked({ rto, rpo }: Pick<Objectives, "rto" | "rpo">): DomainKind[] {
   const asked = [...timesIn(rto), ...timesIn(rpo)].map(({ of }) => of);
   return (["region", "zone"] as const).filter((one) => asked.includes(one));
 }
 
 /**
- * Places that the scenario does not name, as the objectives mean them. Where both are asked about a region has zones, and in a single
- * region nodes are spread over these. Who asks what data is left after the loss of a place does not count on its return: where a cluster
- * has all its nodes there, it is destroyed. (A lone server goes back to its backup anyhow.)
+ * Shapes generated failure domains to match the objectives. If both zones and regions are targeted, each region gets
+ * zones, and nodes in a single region are spread over them. An RPO for the loss of a domain implies that it does not
+ * come back, so a domain that holds all nodes of a cluster destroys its data. (A single server is restored from backup
+ * anyway.)
  */
 function asAsked(placement: Placement, { objectives, state }: Scenario, mostZones: number): Placement {
   const sites = placement.changes.sites as readonly WrittenDomain[];
@@ -151,11 +160,14 @@ function asAsked(placement: Placement, { objectives, state }: Scenario, mostZone
   };
 }
 
-/** Are some of these facilities of their own? */
+/** Whether there are several domains and any of them is a separate facility. */
 const areApart = (chosen: readonly WrittenDomain[]): boolean =>
   chosen.length > 1 && chosen.some(({ kind = "site" }) => FAR.includes(kind));
 
-/** Of places that are alike as many as could be used at once, and no more in all than can be combined: those that are down least. */
+/**
+ * Keeps as many equivalent domains as could be used at once, and of the result the `MAX_DISTINCT_DOMAINS` most
+ * reliable.
+ */
 function worthwhile(places: readonly WrittenDomain[], scenario: Scenario): WrittenDomain[] {
   const seen = new Map<string, number>();
   const some = places.filter((place) => {
@@ -166,7 +178,7 @@ function worthwhile(places: readonly WrittenDomain[], scenario: Scenario): Writt
   return mostReliable(some, scenario).slice(0, MOST_COMBINED);
 }
 
-/** Sorts places by their unavailability, lowest first. */
+/** Sorts failure domains by unavailability, lowest first. */
 function mostReliable(places: readonly WrittenDomain[], { spec: { sites = [] } }: Scenario): WrittenDomain[] {
   const down = (place: WrittenDomain): number => {
     const fails = sites.find(({ name }) => name === place.name)?.fails;
@@ -175,7 +187,7 @@ function mostReliable(places: readonly WrittenDomain[], { spec: { sites = [] } }
   return places.toSorted((a, b) => down(a) - down(b));
 }
 
-/** Every choice of one to `most` places, the smaller ones first. */
+/** Lists every subset of one to `max` domains, smallest first. */
 function subsets(places: readonly WrittenDomain[], most: number): WrittenDomain[][] {
   const all = listSubsets(places).slice(1);
   return all.filter(({ length }) => length <= most).sort((a, b) => a.length - b.length);
@@ -183,7 +195,10 @@ function subsets(places: readonly WrittenDomain[], most: number): WrittenDomain[
 
 const nameless = (place: WrittenDomain): string => JSON.stringify({ ...place, name: "", nodes: 0 });
 
-/** @param all places there are: only where these differ is it told which were chosen. */
+/**
+ * Spreads nodes evenly over the chosen domains.
+ * @param all every available domain; the label names the chosen ones only if these differ.
+ */
 function placed(
   places: readonly WrittenDomain[],
   chosen: readonly WrittenDomain[],
@@ -207,23 +222,26 @@ function placed(
   };
 }
 
-/** Metres from the first place to each other one, by name; none where nobody says. */
+/** Meters from the first failure domain to each other one, by name; empty if unspecified. */
 type Distances = ReadonlyMap<string, number>;
 
-/** As the needs have them: in the order of the places listed, or, where none are, the nearest first. */
+/**
+ * Assigns the distances in the needs to failure domains: in the order in which the scenario lists these or, if it lists
+ * none, nearest first.
+ */
 function distancesIn({ document, needs }: Asked, places: readonly WrittenDomain[]): Distances {
   const { distances = [] } = needs.sites ?? {};
   const inOrder = document.sites ? distances : distances.toSorted((a, b) => a - b);
   return new Map(places.slice(1).flatMap(({ name }, i) => (inOrder[i] === undefined ? [] : [[name, inOrder[i]]])));
 }
 
-/** Of places that are alike the nearest are to be chosen. */
+/** Sorts failure domains nearest first, so that the nearest of equivalent ones are chosen. */
 function nearestFirst(places: readonly WrittenDomain[], distances: Distances): WrittenDomain[] {
   const far = ({ name }: WrittenDomain): number => distances.get(name) ?? 0;
   return places.toSorted((a, b) => far(a) - far(b));
 }
 
-/** How far a write goes: to the nearest other place, or, where all of them serve, to the farthest. */
+/** Returns how far a write travels: to the nearest other domain, or to the farthest if all sites serve. */
 function distanceAmong(chosen: readonly WrittenDomain[], distances: Distances, design: Traits): number | undefined {
   const others = chosen.length === 1 ? [] : chosen.flatMap(({ name }) => distances.get(name) ?? []);
   if (others.length === 0) return undefined;

@@ -13,17 +13,20 @@ export const onWhichPlatform: Varied = {
 
 const runs = (name: Platform, design: Traits): boolean => platformNamed(name).runs.some((trait) => design[trait]);
 
-/** The platforms that the needs name and that run a design; undefined where none are named, or where it takes none. */
+/**
+ * Lists the platforms in the constraints that support a design. Undefined if the constraints name none, or if the
+ * design uses no platform.
+ */
 export function platformsFor({ needs }: Asked, design: Traits): readonly Platform[] | undefined {
   if (!PLATFORM_NAMES.some((name) => runs(name, design))) return undefined;
   return needs.constraints?.platforms?.filter((name) => runs(name, design));
 }
 
-/** May every node of a service that keeps data write, as one of the platforms named lets it? */
+/** Whether one of the allowed platforms lets every node of a stateful service write. */
 export const writesEverywhere = (asked: Asked, design: Traits): boolean =>
   platformsFor(asked, design)?.some((name) => platformNamed(name).writtenEverywhere) ?? false;
 
-/** The software that a design fails over with: as the scenario has it, or each of those that the needs name. */
+/** Lists the platforms to try for a design: each one that the constraints name, or else the scenario's. */
 export function platforms(asked: Asked, design: Traits): readonly Way[] {
   const written = asked.document.platform as Document | undefined;
   return (

@@ -11,14 +11,14 @@ export const whatIsRestarted: Varied = {
 };
 
 /**
- * What mends itself could also be waited for where it is, instead of failing over: worth a look where a takeover, with what ends
- * those that fail, takes longer on average than the restart.
+ * Offers restarting in place instead of failing over, for self-healing failure modes whose mean restart time is shorter
+ * than the mean failover time, failed failovers included.
  */
 export function restarts({ document, base, needs }: Asked, design: Traits): readonly Way[] {
   const [only, ...others] = base.spec.classes;
   if (!only || others.length > 0 || document.nodeClasses) return [AS_IT_IS];
   if (base.platform || needs.constraints?.platforms) return [AS_IT_IS];
-  // Work has a node of its own then, which it leaves and comes back to, or waits for.
+  // The choice applies only where a service has its own node, which it either leaves or waits for.
   if (!design.failsOver && design.strategy !== "none") return [AS_IT_IS];
   const quicker = quickerInPlace(base.spec);
   if (quicker.length === 0) return [AS_IT_IS];
@@ -34,7 +34,7 @@ export function restarts({ document, base, needs }: Asked, design: Traits): read
   return [AS_IT_IS, { words, changes: { node: { ...node, failures } } }];
 }
 
-/** How nodes fail for which a restart in place is quicker than a takeover, on average, and is not what happens already. */
+/** Lists the failure modes that fail over now but would on average recover sooner by restarting in place. */
 export function quickerInPlace({ classes, takeover }: ClusterSpec): readonly FailureModeSpec[] {
   const { law, coverage, manual, waitsForPerson } = takeover;
   const untilOver = ({ repair }: FailureModeSpec) =>

@@ -1,29 +1,32 @@
 import type { Document } from "../../document.js";
 
-/** One way to have something: the words for it, and which fields of the scenario it changes; undefined takes one out. */
+/** One value of a design variable: its label, and the scenario fields that it changes (undefined removes a field). */
 export interface Way {
-  /** Null: as one would have it anyway. */
+  /** Null for the default. */
   readonly words: string | null;
   readonly changes: Document;
-  /** Seconds that each write waits for another place and back, where no copy of the scenario says it. */
+  /**
+   * The round trip to another failure domain that each write waits for, in seconds, if the scenario has no replication
+   * to specify it.
+   */
   readonly roundTrip?: number | undefined;
 }
 
-/** What a plan varies, what that costs by the names of prices, and which of the needs keeps it as it is: a row in the docs. */
+/** A row in the docs: something that a plan varies, the prices that it involves, and the need that fixes it. */
 export interface Varied {
   readonly varies: string;
   readonly costs: string;
   readonly keptBy: string;
 }
 
-/** As the scenario has it. */
+/** The design choice that leaves the scenario unchanged. */
 export const AS_IT_IS: Way = { words: null, changes: {} };
 
-/** Each of these with each of those. */
+/** Returns the Cartesian product of two lists of design choices. */
 export const crossed = (these: readonly Way[], those: readonly Way[]): Way[] =>
   these.flatMap((one) => those.map((other) => both(one, other)));
 
-/** One way and another. */
+/** Combines two design choices into one. */
 export function both(one: Way, other: Way): Way {
   const words = [one.words, other.words].filter((text) => text !== null);
   return {
