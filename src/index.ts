@@ -1,30 +1,33 @@
-// The library: what the command line does, as functions. Everything exported here is documented where it stands.
+// The public library: the features of the command line as functions. Each export is documented at its definition.
 
-/** The commands. */
+/** The functions that correspond to commands. */
 export { check, compare, drill, plan, simulate, solve, stack, verify } from "./api/answers.js";
-/** For notebooks and programs that show what they found: charts, tables, words. */
+/** Charts, for notebooks and other programs that display results. */
 export { type Answer, charts, draw, type Picture } from "./api/charts.js";
-/** What a cluster's own files describe, and what an expert would say of them. */
+/** Importing and reviewing a cluster's config files. */
 export { type Files, importFiles, reviewFiles } from "./api/files.js";
 export { type Given, ScenarioError } from "./api/given.js";
-/** What a history of outages shows. */
+/** Analysis of outage histories. */
 export { compareWithHistory, fit } from "./api/history.js";
 export { inWords, type Row, rows, table } from "./api/notebook.js";
 export { PLATFORMS, type Protocol } from "./api/platforms.js";
-/** The target and window in Sloth, Pyrra and OpenSLO files. */
+/** Importing an SLO's target and window from Sloth, Pyrra and OpenSLO files. */
 export { importSlo } from "./api/slo.js";
 export type { Architecture, Complaint, Design } from "./architectures/architecture.js";
 export { ARCHITECTURES, architectureNamed } from "./architectures/registry.js";
-/** Heartbeats lost at random: until a living node is falsely declared dead, and from a crash to its declaration. */
+/**
+ * Failure detection under random heartbeat loss: the time to detect a crash, and the time until a live node is falsely
+ * declared dead.
+ */
 export { crashDetection } from "./cluster/detectors/crashUnderLoss.js";
 export { falseSuspicionLaw, type LossSetting } from "./cluster/detectors/falseSuspicion.js";
-/** Bursty loss (Gilbert-Elliott): until a living node is falsely declared dead. */
+/** Bursty heartbeat loss (the Gilbert-Elliott model): the time until a live node is falsely declared dead. */
 export { burstySuspicionLaw, type GilbertElliott, meanLoss } from "./cluster/detectors/gilbertElliott.js";
-/** The phi accrual detector as a timeout, and that as heartbeats missed. */
+/** The phi accrual failure detector, as an equivalent timeout or number of missed heartbeats. */
 export { type PhiShape, phiMisses, phiTimeout } from "./cluster/detectors/phiAccrual.js";
-/** SWIM: periods until a crash is noticed, and how often a living member is suspected. */
+/** SWIM: the number of protocol periods until a crash is detected, and how often a live member is suspected. */
 export { swimDetectionPeriods, swimFalseSuspicion, swimRoundRobinBound } from "./cluster/detectors/swim.js";
-/** Corosync's votequorum: a node's window ends; daemons start, die or leave, and the network falls into parts. */
+/** Corosync's votequorum: a node's window expires, daemons start, die or leave, and the network partitions. */
 export { windowEnds as votequorumWindowEnds } from "./cluster/quorum/corosync/votequorum.js";
 export {
   kill as killVotequorumNode,
@@ -32,21 +35,21 @@ export {
   regroup as regroupVotequorum,
   start as startVotequorumNode,
 } from "./cluster/quorum/corosync/votequorumCluster.js";
-/** The quorum section of corosync.conf as the daemon takes it, and what each node has seen. */
+/** The quorum section of corosync.conf as the daemon interprets it, and each node's view of the membership. */
 export {
   type VotequorumRules,
   type VotequorumSettings,
   votequorumRules,
 } from "./cluster/quorum/corosync/votequorumRules.js";
 export { newVotequorumWorld, type VotequorumWorld } from "./cluster/quorum/corosync/votequorumWorld.js";
-/** Windows failover cluster: votes that move with the membership. */
+/** The dynamic quorum of Windows failover clusters, whose votes follow the membership. */
 export {
   balanceVotes,
   type DynamicQuorum,
   newDynamicQuorum,
   survives,
 } from "./cluster/quorum/dynamic/dynamicQuorum.js";
-/** Static majority: how many votes it takes, and the probability that a majority is alive. */
+/** Static majority quorum: the number of votes needed, and the probability that a majority is alive. */
 export { majority, majorityAlive } from "./cluster/quorum/majority.js";
 export type { ClusterSpec } from "./cluster/spec.js";
 export type { HistoryOptions } from "./importers/outages/options.js";
@@ -54,7 +57,7 @@ export type { ImportedSlo } from "./importers/slo/select.js";
 export type { Problem } from "./input/diagnostics/problem.js";
 export type { Law } from "./kernel/distributions/law.js";
 export type { Declare, Model } from "./kernel/model.js";
-/** The same on all cores, to be awaited. */
+/** Asynchronous versions of the commands, which use all cores. */
 export {
   type Computing,
   compareAsync,
@@ -65,7 +68,7 @@ export {
   stackAsync,
   verifyAsync,
 } from "./parallel/twins.js";
-/** What each platform does between a fault and the service restored. */
+/** The names of platforms and of the faults that can be injected into them. */
 export type { FaultKind } from "./platforms/protocol.js";
 export type { Platform } from "./platforms/registry.js";
 export type { Chart } from "./report/charts/chart.js";

@@ -29,9 +29,14 @@ import {
 import { verifying, verifyingAsk } from "./verifying.js";
 
 /**
- * Simulates a scenario, in the way that fits it unless `ask.method` says how; small chains are solved besides.
- * @param overrides fields by path in the notation of the file: `{ nodes: "6", "objectives.rto": "60s" }`.
- * @throws ScenarioError naming every problem.
+ * Simulates a cluster and returns its availability, downtime, recovery times and cost, as `hasim run` does. Small
+ * Markov chains are also solved exactly. For services that depend on one another, use `stack`.
+ * @param overrides scenario fields by path, as text in the notation of a scenario file. Default: none.
+ * @param options by default, the method is chosen automatically, intervals have 95% confidence, and the run stops at a
+ * relative precision of 5% or after 3,000,000 events.
+ * @throws ScenarioError listing every problem.
+ * @example
+ * const { availability } = simulate({ architecture: "n+1", nodes: 6 }, { "objectives.rto": "60s" });
  */
 export function simulate(scenario: Given, overrides: Overrides = {}, ask: Partial<Ask> = {}): Result {
   const how = askFrom(ask);
@@ -39,15 +44,29 @@ export function simulate(scenario: Given, overrides: Overrides = {}, ask: Partia
   return addSlo(answer(question.scenario, question.design, how), question, how);
 }
 
-/** Solves a scenario exactly as a Markov chain; `notes` name the laws that had to be replaced. @throws ScenarioError */
+/**
+ * Solves a cluster exactly as a Markov chain, as `hasim solve` does. The result's `notes` name the distributions that
+ * had to be approximated.
+ * @param overrides scenario fields by path, as text. Default: none.
+ * @param options the same defaults as for `simulate`, except that `method` is always "exact".
+ * @throws ScenarioError listing every problem.
+ * @example
+ * const seconds = solve({ architecture: "active-passive" }).downtimePerYear.mean;
+ */
 export function solve(scenario: Given, overrides: Overrides = {}, ask: Partial<Ask> = {}): Result {
   return simulate(scenario, overrides, { ...ask, method: "exact" });
 }
 
 /**
- * Answers a scenario of services that depend on one another (`stack:`): each solved or simulated by itself, and put together exactly;
- * `ask.method: "crude"` simulates the whole in one.
- * @throws ScenarioError naming every problem, a missing stack included.
+ * Evaluates a scenario of services that depend on one another (`stack:`). By default, each service is solved or
+ * simulated separately and the results are combined exactly.
+ * @param overrides scenario fields by path, as text. Default: none.
+ * @param options the same defaults as for `simulate`. `method: "crude"` simulates the whole stack as one model.
+ * @throws ScenarioError listing every problem, including a missing `stack:`.
+ * @example
+ * const db = { architecture: "active-passive" };
+ * const web = { architecture: "active-active", dependsOn: ["db"] };
+ * const { availability } = stack({ stack: { services: { db, web } } });
  */
 export function stack(scenario: Given, overrides: Overrides = {}, ask: Partial<Ask> = {}): StackResult {
   const how = askFrom(ask);
@@ -56,8 +75,13 @@ export function stack(scenario: Given, overrides: Overrides = {}, ask: Partial<A
 }
 
 /**
- * Compares scenarios on the same failures, each with the first; to compare
- * designs, give `{ architecture, … }` of each. @throws ScenarioError
+ * Compares two or more scenarios, each against the first, as `hasim compare` does. They use common random numbers, so
+ * all see the same failures.
+ * @param overrides fields to set in every scenario, by path, as text. Default: none.
+ * @param options the same defaults as for `simulate`.
+ * @throws ScenarioError if a scenario is invalid, or there are fewer than two.
+ * @example
+ * const { differences } = compare([{ architecture: "single" }, { architecture: "active-passive" }]);
  */
 export function compare(scenarios: readonly Given[], overrides: Overrides = {}, ask: Partial<Ask> = {}): Comparison {
   const how = askFrom(ask);
@@ -68,7 +92,13 @@ export function compare(scenarios: readonly Given[], overrides: Overrides = {}, 
   );
 }
 
-/** Recommends what to buy for the `needs:` of a scenario, and says why. @throws ScenarioError */
+/**
+ * Recommends a design for the `needs:` of a scenario and explains why, as `hasim plan` does.
+ * @param overrides scenario fields by path, as text. Default: none.
+ * @throws ScenarioError listing every problem.
+ * @example
+ * const { recommendation } = plan({ needs: { objectives: { rto: "15min" }, downtimeCost: "$500/h" } });
+ */
 export function plan(scenario: Given, overrides: Overrides = {}): PlanResult {
   const text = textOf(scenario);
   return requireAccepted(
@@ -76,7 +106,13 @@ export function plan(scenario: Given, overrides: Overrides = {}): PlanResult {
   );
 }
 
-/** Everything that is wrong with a scenario, what does not fit its design included; empty when it can be answered. Never throws. */
+/**
+ * Validates a scenario and returns all its problems, including settings that do not fit its architecture. Returns an
+ * empty list if it is valid, and does not throw for invalid input.
+ * @param overrides scenario fields by path, as text. Default: none.
+ * @example
+ * check({ architecture: "n+1", nodes: 1 }).map(({ path }) => path); // ["nodes"]
+ */
 export function check(scenario: Given, overrides: Overrides = {}): Problem[] {
   try {
     const { scenario: asked, isForPlan } = understood(scenario, overrides);
@@ -89,7 +125,17 @@ export function check(scenario: Given, overrides: Overrides = {}): Problem[] {
   }
 }
 
-/** Holds what a scenario expects (`expect:`) against its readings, simulated with each of the seeds. @throws ScenarioError */
+/**
+ * Checks a scenario's expected values (`expect:`) against the exact solver and against simulations, as `hasim verify`
+ * does.
+ * @param seeds one simulation is run per seed. Default: the scenario's own seed.
+ * @param options the same defaults as for `simulate`, except that `precision` is always 2% and `mttfEvents` three times
+ * `maxEvents`.
+ * @throws ScenarioError listing every problem, including a missing `expect:`.
+ * @example
+ * const text = readFileSync("reference.yaml", "utf8");
+ * const misses = verify(text, ["1", "2"]).filter(({ verdict }) => verdict === "miss");
+ */
 export function verify(scenario: Given, seeds?: readonly string[], ask: Partial<Ask> = {}): Check[] {
   const how = verifyingAsk(askFrom(ask), ask.maxEvents ?? DEFAULT_ASK.maxEvents);
   const { scenario: asked } = understood(scenario, {});
@@ -98,8 +144,12 @@ export function verify(scenario: Given, seeds?: readonly string[], ask: Partial<
 }
 
 /**
- * Strikes the platform of a scenario's `drill:` with its fault, trial by trial; `{ drill: { platform, fault } }` is enough.
- * @throws ScenarioError naming every problem, a missing drill included.
+ * Injects the fault of a scenario's `drill:` into its platform and measures detection and recovery times, as
+ * `hasim drill` does. By default it runs 1,000 trials with the platform's default settings.
+ * @param overrides scenario fields by path, as text. Default: none.
+ * @throws ScenarioError listing every problem, including a missing `drill:`.
+ * @example
+ * const { p95 } = drill({ drill: { platform: "etcd", fault: "kill" } }).timeToRecover;
  */
 export function drill(scenario: Given, overrides: Overrides = {}): DrillResult {
   const { scenario: asked } = understood(scenario, overrides);
@@ -107,7 +157,7 @@ export function drill(scenario: Given, overrides: Overrides = {}): DrillResult {
   try {
     return playDrill(asked, asked.drill);
   } catch (error) {
-    // Settings that make no sense together, as the platform finds.
+    // The platform throws a `RangeError` for settings that contradict each other.
     if (error instanceof RangeError) throw wrongArgument("scenario", error.message);
     throw error;
   }

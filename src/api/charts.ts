@@ -21,20 +21,22 @@ import { wrongArgument } from "./given.js";
 import { shown } from "./notebook.js";
 import { painted } from "./painted.js";
 
-/** What has charts: an answer of any function here, or results of your own choice as `{ results }`. */
+/** A result that has charts: the return value of a library function, or any results wrapped as `{ results }`. */
 export type Answer = Result | StackResult | Pick<Comparison, "results"> | PlanResult | DrillResult | Fit;
 
-/** A drawn chart. A notebook shows it where it is the last value of a cell. */
+/** A rendered chart. A notebook displays it when it is the last value of a cell. */
 export interface Picture {
-  /** A whole document, its letters of fonts that every machine has. */
+  /** A complete SVG document, using fonts that every machine has. */
   readonly svg: string;
-  /** The same as a Vega-Lite specification, data included, for other programs to draw. */
+  /** The chart as a Vega-Lite specification with its data, for other programs to render. */
   readonly spec: TopLevelSpec;
 }
 
 /**
- * The charts of an answer by name, those of `--draw`; the first is what it is mostly about. Each is plain data: a Vega-Lite
- * specification without colours and fonts, which `draw` adds.
+ * Returns all charts of a result, by the names that `--draw` accepts. The first is the main one. Each is plain data: a
+ * Vega-Lite specification without colors and fonts, which `draw` adds.
+ * @example
+ * const { causes, levers } = charts(solve({ architecture: "active-passive" }));
  */
 export function charts(answer: Answer): Readonly<Record<string, Chart>> {
   return Object.fromEntries(chartsOf(answer));
@@ -48,13 +50,19 @@ function chartsOf(answer: Answer): Charts {
   return "services" in answer ? chartsOfStack(answer) : chartsOfResult(answer);
 }
 
-/** Draws a chart, one of `charts` or of your own; the same chart gives the same bytes. @throws ScenarioError where there is none. */
+/**
+ * Renders a chart from `charts`, or one of your own, as SVG. The output is deterministic.
+ * @param theme "light" (the default) or "dark".
+ * @throws ScenarioError if `chart` is missing or is not a chart.
+ * @example
+ * const { svg } = await draw(charts(solve({ architecture: "active-passive" })).causes, "dark");
+ */
 export async function draw(chart: Chart | undefined, theme: Theme = "light"): Promise<Picture> {
   if (!Array.isArray(chart?.title?.text))
     throw wrongArgument("chart", "is none", "draw(charts(answer).causes); Object.keys(charts(answer)) has the names");
   const svg = await chartSvg(chart, theme);
   const picture = { svg, spec: themed(chart, theme) };
-  // Where notebooks are only looked at, SVG is often cut to pieces.
+  // Prefer PNG, because read-only notebook viewers often mangle SVG.
   const png = await painted(svg);
   return png ? shown(picture, "image/png", Buffer.from(png).toString("base64")) : shown(picture, "image/svg+xml", svg);
 }

@@ -9,13 +9,18 @@ import { review } from "../study/review/review.js";
 import { loadCatalogue } from "./catalogue.js";
 import { listFiles, requireAccepted, wrongArgument } from "./given.js";
 
-/** The texts of a system's own files by their names: `{ "patroni.yml": text }`. */
+/** The text of each file, by file name: `{ "patroni.yml": text }`. */
 export type Files = Readonly<Record<string, string>>;
 
 /**
- * The scenario that settings, manifests or plans describe, and what was understood of them.
- * @param options.environment the scenario's `environment`. Default: cloud where the files show one, otherwise datacenter.
- * @throws ScenarioError
+ * Converts config files, manifests or plans into a scenario, as `hasim import` does. Returns the scenario's text and a
+ * description of what was recognized.
+ * @param options.environment the scenario's `environment`. Default: "cloud" if the files indicate one, otherwise
+ * "datacenter".
+ * @throws ScenarioError if a file is invalid or of an unknown format.
+ * @example
+ * const { scenario } = importFiles({ "patroni.yml": readFileSync("patroni.yml", "utf8") });
+ * const { availability } = simulate(scenario);
  */
 export function importFiles(files: Files, options?: { readonly environment?: EnvironmentName }): Imported {
   const environment = options?.environment;
@@ -24,7 +29,14 @@ export function importFiles(files: Files, options?: { readonly environment?: Env
   return importSystem(systemFrom(files), environment);
 }
 
-/** Their findings, each with its computed effect. @param rto a failover that takes longer is one: "30s". @throws ScenarioError */
+/**
+ * Reviews config files, manifests or plans for availability risks, as `hasim check` does. Findings come with their
+ * computed effect.
+ * @param rto a duration; a slower failover is reported as a finding. Default: no limit.
+ * @throws ScenarioError if a file or `rto` is invalid.
+ * @example
+ * const { findings } = reviewFiles({ "patroni.yml": readFileSync("patroni.yml", "utf8") }, "30s");
+ */
 export function reviewFiles(files: Files, rto?: string): Review {
   const read = rto === undefined ? { value: undefined } : parseDuration(String(rto));
   if (!("value" in read)) throw wrongArgument("rto", read.message, read.suggestion);

@@ -10,25 +10,33 @@ import { loadCatalogue } from "./catalogue.js";
 import { InputProblems } from "./inputProblems.js";
 import { questionIn, stackIn } from "./question.js";
 
-/** A scenario: YAML or JSON text, or the same as an object. */
+/** A scenario as YAML or JSON text, or as the equivalent object. */
 export type Given = string | object;
 
-/** What was given to a function of the library is wrong: the scenario, what overrides it, or how it is to be answered. */
+/**
+ * Thrown by library functions for invalid input: the scenario, the overrides or the options. `problems` lists
+ * everything that is wrong.
+ * @example
+ * try { simulate(text); } catch (error) { if (error instanceof ScenarioError) console.log(error.problems); }
+ */
 export class ScenarioError extends Error {
   override readonly name = "ScenarioError";
 
-  /** The message has one problem a line. */
+  /** The error message has one line per problem. */
   constructor(readonly problems: readonly Problem[]) {
     super(problems.map(formatProblem).join("\n"));
   }
 }
 
-/** One problem with an argument as a whole, or with one of its fields. */
+/** Creates a `ScenarioError` with a single problem about an argument. */
 export function wrongArgument(argument: string, message: string, suggestion?: string): ScenarioError {
   return new ScenarioError([{ file: argument, path: "", message, suggestion }]);
 }
 
-/** The scenario as text. @throws ScenarioError */
+/**
+ * Returns a scenario as text, serializing an object as JSON.
+ * @throws ScenarioError if that is impossible.
+ */
 export function textOf(given: Given): string {
   if (typeof given === "string") return given;
   if (typeof given !== "object" || given === null)
@@ -40,7 +48,10 @@ export function textOf(given: Given): string {
   }
 }
 
-/** Overrides that are text, as their notation is. @throws ScenarioError naming each that is not. */
+/**
+ * Returns `overrides` after checking that every value is a string.
+ * @throws ScenarioError listing each that is not.
+ */
 export function textsIn(overrides: Overrides): Overrides {
   if (typeof overrides !== "object" || overrides === null)
     throw wrongArgument("overrides", `${quote(overrides ?? null)} is no object`, '{ nodes: "6" }');
@@ -53,15 +64,24 @@ export function textsIn(overrides: Overrides): Overrides {
   return overrides;
 }
 
-/** A scenario that was read. @throws ScenarioError naming every problem. */
+/**
+ * Parses a scenario with its overrides.
+ * @throws ScenarioError listing every problem.
+ */
 export function understood(given: Given, overrides: Overrides) {
   return requireAccepted(readScenario(textOf(given), "scenario", loadCatalogue(), textsIn(overrides)));
 }
 
-/** The scenario and its design. @throws ScenarioError with what does not fit the design too. */
+/**
+ * Parses a scenario and resolves its design.
+ * @throws ScenarioError listing every problem, including settings that do not fit the design.
+ */
 export const questionFrom = (given: Given, overrides: Overrides): Question => asked(questionIn, given, overrides);
 
-/** The stack of a scenario. @throws ScenarioError with what does not fit the designs in it too */
+/**
+ * Parses a scenario and resolves its stack.
+ * @throws ScenarioError listing every problem, including settings that do not fit a service's design.
+ */
 export function stackFrom(given: Given, overrides: Overrides): StackQuestion {
   const stack = asked(stackIn, given, overrides);
   if (stack) return stack;
@@ -87,7 +107,7 @@ const whole = (least: number): Test => [
 const aFunction: Test = [(x) => typeof x === "function", "a function"];
 const METHODS = ["auto", "crude", "accelerated", "exact"];
 
-/** What each field of an Ask may be. */
+/** The validator for each field of `SolverRunOptions`. */
 const FIELDS: Readonly<Record<keyof Ask, Test>> = {
   method: [(x) => METHODS.includes(String(x)), `one of ${METHODS.join(", ")}`],
   replications: [(x) => x === "auto" || whole(2)[0](x), `"auto" or ${whole(2)[1]}`],
@@ -103,7 +123,10 @@ const FIELDS: Readonly<Record<keyof Ask, Test>> = {
   left: aFunction,
 };
 
-/** How to answer, with defaults for what is not said. @throws ScenarioError naming every field that is wrong. */
+/**
+ * Validates run options and fills in the defaults.
+ * @throws ScenarioError listing every invalid field.
+ */
 export function askFrom(given: Partial<Ask>): Ask {
   if (typeof given !== "object" || given === null) throw wrongArgument("ask", `${quote(given ?? null)} is no object`);
   const said = Object.entries(given).filter(([, value]) => value !== undefined);

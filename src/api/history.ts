@@ -30,18 +30,29 @@ const OPTIONS = [
 ];
 
 /**
- * Availability by month and the laws of life and repair, from a history of outages. With `forecast: "180d"`, also a prediction
- * interval for the downtime of the next period.
- * @param history its text, or the texts of several files by their names. @throws ScenarioError naming every problem.
+ * Estimates availability by month, and fits distributions of time to failure and repair time, from a history of
+ * outages, as `hasim fit` does.
+ * @param history the text of one file, or the texts of several by file name.
+ * @param options by default, the period runs from the first entry to the last, times are UTC, and neither planned work
+ * nor incidents without impact count. `forecast: "180d"` adds a prediction interval for the next period's downtime.
+ * @throws ScenarioError listing every problem.
+ * @example
+ * const csv = readFileSync("outages.csv", "utf8");
+ * const { availability } = fit(csv, { since: "2024-01-01", until: "2024-12-31" });
  */
 export function fit(history: string | Files, options: HistoryOptions = {}): Fit {
   return fitOf(observe(history, options));
 }
 
 /**
- * Simulates a scenario and compares it with a history of outages, as `hasim run --history` does. The comparison is the result's `history`.
- * @example compareWithHistory({ architecture: "active-passive" }, csv).history.updatedEnvironment?.scenario
- * @throws ScenarioError naming every problem.
+ * Simulates a scenario and compares it with a history of outages, as `hasim run --history` does. The comparison is the
+ * result's `history`.
+ * @param options the same defaults as for `fit`.
+ * @param runOptions the same defaults as for `simulate`.
+ * @throws ScenarioError listing every problem.
+ * @example
+ * const csv = readFileSync("outages.csv", "utf8");
+ * const { verdict } = compareWithHistory({ architecture: "active-passive" }, csv).history.had;
  */
 export function compareWithHistory(
   scenario: Given,

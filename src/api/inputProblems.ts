@@ -1,19 +1,25 @@
 import type { InvalidInput, Problem } from "../input/diagnostics/problem.js";
 
-/** Thrown to end a command because of what a person wrote: every problem at once, exit code 2. */
+/** Thrown to end a command because of invalid user input. It carries all problems at once, and leads to exit code 2. */
 export class InputProblems extends Error {
   constructor(readonly problems: readonly Problem[]) {
     super("the input is wrong");
   }
 }
 
-/** The problems that an error tells, where others may be wrong as well. @throws any other error again. */
+/**
+ * Returns the problems of an `InputError`, so that they can be reported together with others.
+ * @throws any other error unchanged.
+ */
 export function problemsIn(error: unknown): readonly Problem[] {
   if (error instanceof InputProblems) return error.problems;
   throw error;
 }
 
-/** What each of several that know nothing of one another finds. @throws InputProblems with the problems of all. */
+/**
+ * Runs independent steps and returns their results, continuing after a step rejects its input.
+ * @throws InputError with the problems of all steps.
+ */
 export function eachOf<Found extends unknown[]>(...finds: { [I in keyof Found]: () => Found[I] }): Found {
   const problems: Problem[] = [];
   const found: unknown[] = [];
@@ -28,7 +34,10 @@ export function eachOf<Found extends unknown[]>(...finds: { [I in keyof Found]: 
   return found as Found;
 }
 
-/** The same where some have to be waited for. */
+/**
+ * Runs independent steps, which may be asynchronous, and returns their results.
+ * @throws InputError with the problems of all steps.
+ */
 export async function eachAwaited<Found extends unknown[]>(
   ...finds: { [I in keyof Found]: () => Found[I] | Promise<Found[I]> }
 ): Promise<Found> {
@@ -40,7 +49,7 @@ export async function eachAwaited<Found extends unknown[]>(
   return eachOf(...told) as Found;
 }
 
-/** One problem with a flag or a file as a whole. */
+/** Creates an `InputError` with a single problem about a flag or a whole file. */
 export function inputProblem(file: string, message: string, suggestion?: string): InputProblems {
   return new InputProblems([{ file, path: "", message, suggestion }]);
 }

@@ -5,15 +5,23 @@ import { escaped } from "../report/format/layout.js";
 import type { Comparison } from "../results/comparison.js";
 import type { Estimate } from "../results/result.js";
 
-/** A value that a notebook shows as this text of a media type where it is the last of a cell; the rest of it stays as it is. */
+/**
+ * Makes a Jupyter notebook display `value` as `text` of the media type `type` when it is the last value of a cell. The
+ * value is otherwise unchanged.
+ */
 export function shown<T extends object>(value: T, type: string, text: string): T {
   return Object.defineProperty(value, Symbol.for("Jupyter.display"), { value: () => ({ [type]: text }) });
 }
 
-/** One line of a table by the names of its columns. */
+/** One row of a table, keyed by column name. */
 type Line = Readonly<Record<string, string | number | null>>;
 
-/** Lines as a table in a notebook, the names of the first one's fields above; anywhere else the list of lines that it is. */
+/**
+ * Returns a copy of `records` that a notebook displays as an HTML table, with the first record's keys as headings.
+ * Anywhere else it is an ordinary array.
+ * @example
+ * table([{ design: "single", nodes: 1 }, { design: "n+1", nodes: 6 }]);
+ */
 export function table<L extends Line>(lines: readonly L[]): readonly L[] {
   const cells = (kind: string, texts: unknown[]) =>
     `<tr>${texts.map((text) => `<${kind}>${escaped(String(text ?? ""))}</${kind}>`).join("")}</tr>`;
@@ -27,44 +35,56 @@ const either =
   (figure: number | Estimate): string =>
     tell(typeof figure === "number" ? exactly(figure) : figure);
 
-/** Figures as the command line prints them, with as many digits as their interval supports: a number, or an estimate. */
+/**
+ * Functions that format a number or an estimate as the command line does, with as many digits as the confidence
+ * interval supports.
+ * @example
+ * formatters.availability(0.0001); // "99.99 %"
+ */
 export const inWords = {
-  /** Seconds: "3.58 min (3.41–3.75)". */
+  /** Formats a duration in seconds: "3.58 min (3.41–3.75)". */
   duration: either((seconds) => duration(seconds)),
-  /** Availability, from the unavailability: 0.0001 is "99.99 %". */
+  /** Formats an availability, given the unavailability: 0.0001 becomes "99.99 %". */
   availability: either(availability),
-  /** A share of one: "12 %". */
+  /** Formats a fraction as a percentage: "12 %". */
   share: either(share),
-  /** Events a year: "5.02/year". */
+  /** Formats a rate of events per year: "5.02/year". */
   rate: either(rate),
-  /** Money: "$6,645". */
+  /** Formats an amount of money, by default in US dollars: "$6,645". */
   money: (amount: number | Estimate, currency = "USD"): string => either((sum) => money(sum, currency))(amount),
 };
 
-/** One design in plain numbers, those of one of the services it carries. Null: not known. */
+/** The main metrics of a design as plain numbers, for one of its services. Null means unknown. */
 export interface Row {
-  /** Its name as in charts: its architecture; where several are alike its title, or its size. */
+  /** The design's label in charts: its architecture or, if architectures repeat, its title or node count. */
   readonly design: string;
   readonly nodes: number;
-  /** Share of time down: 0.0001 is four nines. */
+  /** The fraction of time down: 0.0001 is four nines. */
   readonly unavailability: number | null;
-  /** Seconds a year; where nothing was seen null, and `downtimeHigh` the bound. */
+  /** Downtime in seconds per year. It is null if no outage was observed; `downtimeHigh` is then the upper bound. */
   readonly downtime: number | null;
-  /** The interval of `downtime`; both are equal to it where it is exact. */
+  /** The lower end of the confidence interval of `downtime`. Both ends equal `downtime` if it is exact. */
   readonly downtimeLow: number;
   readonly downtimeHigh: number;
-  /** A year. */
+  /** Outages per year. */
   readonly outages: number | null;
-  /** Money a year for the whole design, without outages; `total` with them, null where they are not priced. */
+  /** The annual cost of the whole design without outages. `total` includes them, and is null if they have no price. */
   readonly infrastructure: number;
   readonly total: number | null;
-  /** Seconds a year to expect in production, and its 90% range; null with `environment: none`. */
+  /**
+   * The downtime to expect in production, in seconds per year, followed by its 90% range. Null with
+   * `environment: none`.
+   */
   readonly forecast: number | null;
   readonly forecastLow: number | null;
   readonly forecastHigh: number | null;
 }
 
-/** Results as a table, one row a design, for `console.table`, a data frame, or a chart of your own. */
+/**
+ * Flattens results into one row of plain numbers per design, for `console.table`, a data frame or a chart of your own.
+ * @example
+ * console.table(rows(compare([{ architecture: "single" }, { architecture: "active-passive" }])));
+ */
 export function rows({ results }: Pick<Comparison, "results">): Row[] {
   const names = contenderNames(results);
   return results.map(({ nodes, perService, cost, forecast }, i) => ({

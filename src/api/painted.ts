@@ -1,15 +1,15 @@
 import { packageFolder } from "./catalogue.js";
 
-/** Pixels of a PNG for one of the drawing, so that it is sharp on a good screen and in print. */
+/** PNG pixels per SVG pixel, so that the image is sharp on high-resolution screens and in print. */
 const ZOOM = 2;
 
-/** The optional package that paints; undefined where it is not installed. */
+/** Loads the optional PNG renderer, resvg. Resolves to undefined if it is not installed. */
 export const painter = () => import("@resvg/resvg-js").catch(() => undefined);
 
-/** An SVG as PNG, with the fonts of this package; undefined where nothing is installed that paints. */
+/** Renders an SVG as PNG with the bundled fonts. Resolves to undefined if the renderer is not installed. */
 export async function painted(svg: string): Promise<Uint8Array | undefined> {
   const fontFiles = ["DejaVuSans.ttf", "DejaVuSans-Bold.ttf"].map((name) => `${packageFolder}fonts/${name}`);
-  // With no font at hand all text would vanish, and nobody would say so.
+  // Without a font, all text would silently vanish.
   const font = { fontFiles, loadSystemFonts: false, defaultFontFamily: "DejaVu Sans", sansSerifFamily: "DejaVu Sans" };
   const found = await painter();
   return found && new found.Resvg(svg, { font, fitTo: { mode: "zoom", value: ZOOM } }).render().asPng();

@@ -4,7 +4,10 @@ import type { HasClients } from "../platforms/shared/clients/clientsSettings.js"
 import { defaultsOf, type SettingsOf } from "../platforms/shared/settings/defaults.js";
 import { loadCatalogue } from "./catalogue.js";
 
-/** What a cluster software does between a fault and the service restored, with the settings it has when nobody says. */
+/**
+ * A platform's failover model, which describes what happens between a fault and restored service, together with its
+ * default settings.
+ */
 export interface Protocol<Settings> extends Played<Settings> {
   readonly name: string;
   readonly defaults: Settings & HasClients;
@@ -12,7 +15,7 @@ export interface Protocol<Settings> extends Played<Settings> {
 
 type Known = typeof DECLARED;
 
-/** Every platform by its name; `defaults` are its presets in `models/`. */
+/** All platforms by name. Each one's `defaults` come from its presets in `models/`. */
 export const PLATFORMS = Object.fromEntries(
   Object.values(DECLARED).map((declared) => {
     const { name } = declared;

@@ -6,15 +6,19 @@ import { designOf, type Question } from "../study/answer.js";
 import { type StackQuestion, stackQuestionOf } from "../study/stack/stackQuestion.js";
 import { InputProblems } from "./inputProblems.js";
 
-/** What a scenario without a design asks. */
+/** Hints for scenarios that have no design because they are meant for another command. */
 const ASKED = {
   drill: "this is a drill; play it with hasim drill",
   plan: "this is a question for hasim plan; ask that",
 };
 
+/** A successfully parsed scenario. */
 export type Understood = Extract<ScenarioRead, { scenario: Scenario }>;
 
-/** The question of a scenario that was read. @throws InputProblems with everything that does not fit its design. */
+/**
+ * Resolves the design of a parsed scenario.
+ * @throws InputError with every setting that does not fit the design.
+ */
 export function questionIn({ scenario, problemAt, isForPlan }: Understood): Question {
   if (scenario.stack) throw new InputProblems([problemAt(NOT_ONE_CLUSTER)]);
   const other = scenario.drill?.alone ? ASKED.drill : isForPlan ? ASKED.plan : undefined;
@@ -25,7 +29,10 @@ export function questionIn({ scenario, problemAt, isForPlan }: Understood): Ques
   return fitting(designOf(scenario), problemAt);
 }
 
-/** The stack of a scenario that was read; undefined when it is one of a cluster. @throws InputProblems */
+/**
+ * Resolves the stack of a parsed scenario. Returns undefined if the scenario describes a single cluster.
+ * @throws InputError with every setting that does not fit a service's design.
+ */
 export function stackIn({ scenario, problemAt }: Understood): StackQuestion | undefined {
   return scenario.stack && fitting(stackQuestionOf(scenario, scenario.stack), problemAt);
 }

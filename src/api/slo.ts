@@ -7,8 +7,10 @@ import { listFiles, requireAccepted, ScenarioError, wrongArgument } from "./give
 /**
  * Reads an availability SLO from Sloth, Pyrra or OpenSLO files.
  * @param name an SLO, a service, or `service/slo`. Default: the strictest SLO.
- * @throws ScenarioError if a file is invalid, or no SLO about availability matches.
- * @example simulate({ architecture: "active-passive", slo: importSlo({ "sloth.yml": text }).slo }).slo
+ * @throws ScenarioError if a file is invalid, or no availability SLO matches.
+ * @example
+ * const { slo } = importSlo({ "sloth.yml": readFileSync("sloth.yml", "utf8") });
+ * const result = simulate({ architecture: "active-passive", slo });
  */
 export function importSlo(files: Files, name?: string): ImportedSlo {
   const given = listFiles(files, "files", 'give the text of each by its name (such as { "sloth.yml": text })');

@@ -6,7 +6,10 @@ import { loadCatalogue } from "./catalogue.js";
 import { requireValid } from "./inputProblems.js";
 import { questionIn, type Understood } from "./question.js";
 
-/** The same question with the presets that it leans on elsewhere in their ranges: all at one end, all at the other, and one at a time. */
+/**
+ * Creates variants of a query with its presets at the ends of their ranges: all at their best, all at their worst, and
+ * each alone at its worst.
+ */
 export function varied(question: Question, read: Understood): Varied {
   const uncertain = uncertainOf(question);
   const catalogue = loadCatalogue();
@@ -24,7 +27,7 @@ export function varied(question: Question, read: Understood): Varied {
   };
 }
 
-/** What it leans on of which only a range is known; prices do not move the downtime. */
+/** Lists the presets in use that have a range, except prices, which do not affect downtime. */
 const uncertainOf = ({ scenario, design }: Question) =>
   assumptionsOf(scenario, design).filter(({ low, preset }) => low !== undefined && !isMoney(preset));
 

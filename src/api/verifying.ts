@@ -10,16 +10,19 @@ import { loadCatalogue } from "./catalogue.js";
 import { inputProblem, problemsIn, requireValid } from "./inputProblems.js";
 import { questionIn, stackIn } from "./question.js";
 
-/** The text of a scenario, and how it is verified. */
+/** The text of a scenario, and the options for verifying it. */
 interface Verifying {
   readonly text: string;
   readonly fileName: string;
-  /** Undefined: its own. */
+  /** Undefined means the scenario's own seed. */
   readonly seeds: readonly string[] | undefined;
   readonly ask: Ask;
 }
 
-/** What a scenario expects, held against the drill, the plan, the experiment or the figures it asks for; or what is wrong with it. */
+/**
+ * The task that checks a scenario's expected values against its drill, plan, experiment or metrics. It returns the
+ * checks, or the scenario's problems.
+ */
 export const verifying = task("verify", (about: Verifying): Check[] | InvalidInput => {
   try {
     return checksOf(about);
@@ -47,7 +50,7 @@ function checksOf({ text, fileName, seeds, ask }: Verifying): Check[] {
   return verifyScenario(scenario, design, seeds ?? [scenario.seed], ask);
 }
 
-/** How a scenario is simulated to be verified: to 2 %, within so many activities. */
+/** Returns the run options for verification: a relative precision of 2%, within `maxEvents` events. */
 export function verifyingAsk(ask: Ask, maxEvents: number): Ask {
   return { ...ask, precision: 0.02, maxEvents, mttfEvents: 3 * maxEvents };
 }

@@ -5,18 +5,21 @@ import type { Theme } from "../report/charts/style/theme.js";
 import { fileToWrite } from "./outputs/fileToWrite.js";
 import { writeWhole } from "./outputs/write.js";
 
-/** What a chart can be written as. */
+/** The file extensions that a chart can be written with. */
 export const CHART_ENDINGS = [".svg", ".png", ".html", ".vl.json"] as const;
 
-/** The chart that flags ask for. */
+/** The chart file that the flags request. */
 export interface ChartFile {
   readonly file: string;
-  /** Undefined: the first one; in a page all of them. */
+  /** The chart's name. Undefined means the first chart or, in an HTML page, all of them. */
   readonly name: string | undefined;
   readonly theme: Theme;
 }
 
-/** The chart asked for, if any. @throws InputProblems before long work when it could not be written at its end. */
+/**
+ * Returns the chart that the flags request, if any.
+ * @throws InputError if it could not be written, so that this is known before a long run.
+ */
 export async function chartAsked(flags: Readonly<Record<string, unknown>>): Promise<ChartFile | undefined> {
   const file = fileToWrite(flags, "chart", CHART_ENDINGS);
   if (file === undefined) {
@@ -28,7 +31,7 @@ export async function chartAsked(flags: Readonly<Record<string, unknown>>): Prom
   return { file, name: flags.draw as string | undefined, theme: flags.dark ? "dark" : "light" };
 }
 
-/** Draws the chart that is asked for; in a page all of them. */
+/** Renders the requested chart and writes it to its file. An HTML page gets all charts unless one is named. */
 export async function writeChart(asked: ChartFile, charts: Charts): Promise<void> {
   writeWhole(asked.file, await drawn(asked, charts));
 }
@@ -49,7 +52,10 @@ async function drawn({ file, name, theme }: ChartFile, charts: Charts): Promise<
   return file.endsWith(".png") ? ((await painted(svg)) ?? needsPainter()) : svg;
 }
 
-/** @throws InputProblems where the optional package that paints is not installed. */
+/**
+ * Reports that the optional PNG renderer is not installed.
+ * @throws InputError always.
+ */
 function needsPainter(): never {
   throw inputProblem(
     "--chart",

@@ -1,4 +1,4 @@
 import { compilePresets } from "./files.js";
 
-// The last step of `npm run build`.
+// Compiles the presets, as the last step of `npm run build`.
 compilePresets();

@@ -1,23 +1,26 @@
-// Loads the bundle with what the engine made of it when it was built: to compile it anew takes as long as a short answer. Node 20 has
-// no such cache for modules, so the bundle is CommonJS and its files are run as scripts.
+// Loads the bundle with the V8 code cache from build time, because compiling it takes as long as a short command. Node
+// 20 has no such cache for ES modules, so the bundle is CommonJS and its files run as scripts.
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { Script } from "node:vm";
 
 const required = createRequire(import.meta.url);
-// To import it would load all that it offers, streams among it.
+// Importing `node:fs` would load everything it exports, including streams.
 const { existsSync, readFileSync, renameSync, writeFileSync }: typeof import("node:fs") = required("node:fs");
 
-/** Some modules of Node take milliseconds to load, and most commands never call them. */
+/** Defers loading Node modules that take milliseconds to load and that most commands never call. */
 const whenUsed = (name: string): unknown =>
   /^(node:)?(crypto|v8|zlib)$/.test(name) ? new Proxy({}, { get: (_, key) => required(name)[key] }) : required(name);
 
 const loaded = new Map<string, { readonly script: Script; exports: unknown }>();
 
-/** A file of the bundle is named by its contents, so a cache is never that of another text. One of another engine is not found. */
+/**
+ * Returns the path of a file's code cache. Bundle files are named by content hash, so a cache is never stale, and the
+ * path includes the V8 version and platform.
+ */
 const cacheOf = (file: string): string => `${file}.${process.versions.v8}-${process.platform}-${process.arch}.cache`;
 
-/** What a file of the bundle exports. */
+/** Loads a file of the bundle and returns its exports. */
 export function load(file: string): unknown {
   const known = loaded.get(file);
   if (known) return known.exports;
@@ -30,7 +33,7 @@ export function load(file: string): unknown {
   return module.exports;
 }
 
-/** For the build: keeps what has been compiled so far. */
+/** Writes the code cache of every file loaded so far. The build calls this. */
 export function keepCompiled(): void {
   for (const [file, { script }] of loaded) {
     const draft = `${cacheOf(file)}.${process.pid}`;

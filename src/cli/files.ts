@@ -9,7 +9,7 @@ import { normalizeLineEnds, type Source, sourceOf } from "../input/source/source
 import { attempt } from "../kernel/attempt.js";
 import { writeWhole } from "./outputs/write.js";
 
-/** Reads and checks `models/` and keeps what it found for `loadCatalogue`: a step of the build. */
+/** Parses and validates `models/`, and writes the presets for `loadPresetCatalog`. This is a build step. */
 export function compilePresets(): void {
   const names = readdirSync(join(packageFolder, "models"), { recursive: true, encoding: "utf8" }).sort();
   const files = names
@@ -18,39 +18,52 @@ export function compilePresets(): void {
   writeWhole(COMPILED, JSON.stringify([...readCatalogue(files).presets.values()]));
 }
 
-/** Largest file read, in bytes: the objects of a large Kubernetes cluster. A scenario is refused above 1 MiB anyway. */
+/**
+ * The size limit for input files, in bytes, which fits the objects of a large Kubernetes cluster. Scenarios are limited
+ * to 1 MiB elsewhere.
+ */
 const LARGEST = 64 * 1024 * 1024;
 
-/** What pipes gave, by their names: they give it once, while a scenario is looked at more than once. */
+/** The contents of pipes, by name. A pipe can be read only once, but a scenario is read several times. */
 const piped = new Map<string, Uint8Array>();
 
-/** Scenarios that were made of the files of other programs, by the names of these. */
+/** Scenarios imported from config files, by the name of the file. */
 const made = new Map<string, string>();
 
-/** For this call the file reads as that scenario. */
+/** Makes `file` read as `scenario` for the rest of this invocation. */
 export const standFor = (file: string, scenario: string): void => void made.set(file, scenario);
 
-/** The lines of such a scenario are not those of its file: a problem in it is told without one. */
+/** Removes the line number from a problem in an imported scenario, whose lines are not those of the original file. */
 export const placedRight = (problem: Problem): Problem =>
   made.has(problem.file)
     ? { ...problem, line: undefined, file: `the scenario of ${problem.file} (hasim import writes it)` }
     : problem;
 
-/** The next call reads its files anew. */
+/** Forgets the imported scenarios, so that the next invocation reads its files again. */
 export const forgetFiles = (): void => made.clear();
 
-/** The name of what is piped in, on systems without that device too. `hasim mcp` names it after the argument that it came from. */
+/**
+ * The path that stands for standard input, even on systems without that device. `hasim mcp` sets it to the name of the
+ * argument that supplied the input.
+ */
 export const STDIN = process.env.HASIM_STDIN_NAME ?? "/dev/stdin";
 
-/** The text of a file the person named. @throws InputProblems when it cannot be read. */
+/**
+ * Reads the text of a file that the user named, or the scenario imported from it.
+ * @throws InputError if it cannot be read.
+ */
 export const readText = (file: string): string => made.get(file) ?? decoded(readBytes(file), file);
 
-/** The same of another program, whose comments may be in any code page: what is needed of it is ASCII. @throws InputProblems */
+/**
+ * Reads another program's file. It decodes leniently, because comments may be in any code page and the parts that
+ * matter are ASCII.
+ * @throws InputError if it cannot be read.
+ */
 export const readSource = (file: string): Source => sourceOf(file, decodeLeniently(readBytes(file)));
 
 const decodeLeniently = (bytes: Uint8Array): string => new TextDecoder(encodingOf(bytes)).decode(bytes);
 
-/** The lines of a file as an editor shows them; none if it cannot be read. */
+/** Reads the lines of a file as an editor shows them. Returns none if it cannot be read. */
 export function readLines(file: string): string[] {
   try {
     return normalizeLineEnds(decodeLeniently(readBytes(file))).split("\n");
@@ -60,7 +73,10 @@ export function readLines(file: string): string[] {
   }
 }
 
-/** @throws InputProblems */
+/**
+ * Reads the bytes of a file, a pipe or standard input.
+ * @throws InputError if it cannot be read or exceeds `maxBytes`.
+ */
 export function readBytes(file: string, largest = LARGEST): Uint8Array {
   if (file === "") throw inputProblem('""', "is no name of a file", "scenario.yaml");
   const kept = piped.get(file);
@@ -79,7 +95,7 @@ export function readBytes(file: string, largest = LARGEST): Uint8Array {
   }
 }
 
-/** All that a file holds or a pipe gives. A device may have no end. */
+/** Reads a file or pipe to its end. The size limit also stops an endless device. */
 function bytesOf(file: string, found: Stats | undefined, largest: number): Uint8Array {
   if (found && found.size > largest) throw tooLong(file, found.size);
   if (found?.isFile()) return readFileSync(file);
@@ -99,20 +115,20 @@ function bytesOf(file: string, found: Stats | undefined, largest: number): Uint8
 const tooLong = (file: string, length: number | string) =>
   inputProblem(file, `is ${length} bytes long; a scenario is at most 1 MiB, the file of another program 64 MiB`);
 
-/** The name in the same folder that is nearest to one that is not there. */
+/** Finds the file in the same folder whose name is closest to that of a missing file. */
 function similarFile(file: string): string | undefined {
   const folder = dirname(file);
   const meant = nearest(basename(file), namesIn(folder) ?? []);
   return meant === undefined ? undefined : join(folder, meant);
 }
 
-/** The first file of a folder with an ending. */
+/** Finds the first file in `folder` that has the given extension. */
 function neighbour(folder: string, ending: string): string | undefined {
   const first = namesIn(folder)?.find((name) => name.endsWith(ending));
   return first === undefined ? undefined : join(folder, first);
 }
 
-/** What a byte order mark says of the text after it; without one it is UTF-8. */
+/** The encoding that each byte order mark indicates. Text without one is UTF-8. */
 const MARKED = [
   { mark: [0xff, 0xfe], encoding: "utf-16le" },
   { mark: [0xfe, 0xff], encoding: "utf-16be" },
@@ -122,8 +138,8 @@ const encodingOf = (bytes: Uint8Array): string =>
   MARKED.find(({ mark }) => mark.every((byte, i) => bytes[i] === byte))?.encoding ?? "utf-8";
 
 /**
- * The text of a file as editors and shells write it: UTF-8, or UTF-16 that says so, as PowerShell's `>` makes it.
- * @throws InputProblems with the place of the first letter in any other encoding, which nobody could guess.
+ * Decodes a file as UTF-8, or as UTF-16 if it has a byte order mark, as PowerShell's `>` writes it.
+ * @throws InputError with the position of the first invalid character, because other encodings cannot be guessed.
  */
 export function decoded(bytes: Uint8Array, file: string): string {
   const encoding = encodingOf(bytes);

@@ -9,8 +9,9 @@ import type { About } from "./imported.js";
 import { readSloFile } from "./sloFiles.js";
 
 /**
- * Whether a file belongs to another program, known or not, rather than being a scenario. The importers are loaded only when in doubt.
- * @throws InputProblems when the file cannot be read.
+ * Checks whether a file belongs to another program, known or not, rather than being a scenario. The importers are
+ * loaded only when in doubt.
+ * @throws InputError if the file cannot be read.
  */
 export async function isForeign(file: string): Promise<boolean> {
   const source = readSource(file);
@@ -21,8 +22,8 @@ export async function isForeign(file: string): Promise<boolean> {
 }
 
 /**
- * Returns the files after the first, where a command that takes one scenario is given several files of other programs instead, or
- * SLO files beside it.
+ * Returns the files after the first, if a command that takes one scenario is given several config files instead, or SLO
+ * files next to it.
  */
 export async function furtherFiles(words: readonly string[]): Promise<string[]> {
   const files = words.slice(
@@ -35,7 +36,11 @@ export async function furtherFiles(words: readonly string[]): Promise<string[]> 
   return others.length < 2 || (await Promise.all(others.map(isForeign))).every(Boolean) ? files.slice(1) : [];
 }
 
-/** Lets the files of other programs that a call names read as scenarios. @returns what was understood of each. @throws InputProblems */
+/**
+ * Imports the other programs' files on the command line, so that they read as scenarios.
+ * @returns a description of each import.
+ * @throws InputError
+ */
 export async function takeForeign(flags: Flags, about: About): Promise<string[]> {
   const understood: string[] = [];
   const scenarios = [...textsOf(flags.scenario), ...textsOf(flags.others)];

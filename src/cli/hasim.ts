@@ -1,4 +1,4 @@
-// The version is asked for by scripts and must cost no more than starting Node: next to nothing is loaded for it.
+// Scripts ask for the version, so it should cost no more than starting Node: almost nothing is loaded for it.
 import { guardStandardStreams } from "./terminal/exit.js";
 import { version } from "./version.js";
 

@@ -14,12 +14,15 @@ import { type Observed, observedIn } from "../study/history/observed.js";
 import { readSource } from "./files.js";
 import { historyOptionsOf } from "./flags/historyFlags.js";
 
-/** @throws InputProblems */
+/**
+ * Loads an outage history from its files.
+ * @throws InputError listing every problem.
+ */
 export function observedOf(sources: readonly Source[], options: HistoryOptions, serviceHours?: ServiceHours): Observed {
   return requireValid(observedIn(sources, options, { findTimeZone, serviceHours }));
 }
 
-/** Warns on stderr where the period ends in the future. The result itself never depends on today's date. */
+/** Warns on stderr if the history's period ends in the future. The result itself never depends on today's date. */
 export function warnOfFuture({ grounds: { period } }: Observed): void {
   if (Date.parse(period.until) > Date.now() + 2 * 1000 * DAY)
     process.stderr.write(
@@ -27,7 +30,10 @@ export function warnOfFuture({ grounds: { period } }: Observed): void {
     );
 }
 
-/** Reads a history before the long work, to be added to the answer after it. @throws InputProblems */
+/**
+ * Reads an outage history before a long run, and returns a function that adds the comparison with it to the result.
+ * @throws InputError
+ */
 export function addingHistory(file: string, flags: Readonly<Record<string, unknown>>) {
   const options = historyOptionsOf(flags, flags["history-service"]);
   const sources = [readSource(file)];
@@ -40,13 +46,13 @@ export function addingHistory(file: string, flags: Readonly<Record<string, unkno
 }
 
 /**
- * Finds a time zone by its IANA name (`Europe/Berlin`) or as a fixed offset; undefined where there is none. The rules of named zones come
- * from Node's own database, so this belongs to the command line: the layers below it depend on no machine.
+ * Finds a time zone by its IANA name (`Europe/Berlin`) or as a fixed offset. Returns undefined if there is none. Named
+ * zones use Node's own database, so this belongs to the command line: lower layers must not depend on the machine.
  */
 function findTimeZone(name: string): TimeZone | undefined {
   const fixed = findFixedZone(name);
   if (fixed) return fixed;
-  // Intl takes abbreviations for other zones than most people do: BST is Bangladesh.
+  // Rejects abbreviations, which `Intl` resolves differently than most people expect: BST is Bangladesh.
   if (!name.includes("/")) return undefined;
   const format = attempt(() => new Intl.DateTimeFormat("en-US", { timeZone: name, timeZoneName: "longOffset" }));
   if (!format) return undefined;

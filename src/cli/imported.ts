@@ -16,10 +16,16 @@ import type { Flags } from "./flags/given.js";
 import { textStyle } from "./flags/outputFlags.js";
 import { overridesOf } from "./flags/scenarioFlags.js";
 
-/** What a command can answer: services that depend on one another too, one cluster, one on a platform, or what to have instead. */
+/**
+ * What a command makes of imported files: a stack of dependent services, one cluster, one cluster on a platform, or the
+ * requirements for a plan.
+ */
 export type About = "stack" | "cluster" | "platform" | "needs";
 
-/** What files describe together, or only the service of that name. @throws InputProblems */
+/**
+ * Reads the system that `files` describe together, restricted to one service if `service` is given.
+ * @throws InputError
+ */
 export function systemOf(files: readonly string[], service?: unknown): System {
   const system = requireValid(systemIn(files.map(readSource), loadCatalogue()));
   return service === undefined ? system : { ...system, services: [named(system, String(service))], aside: [] };
@@ -33,8 +39,10 @@ function named({ services }: System, name: string): Service {
 }
 
 /**
- * From now on the first of the files reads as the scenario that they describe; so reports and evidence keep that, and no password.
- * @returns what was understood, in words. @throws InputProblems
+ * Imports config files and makes the first of them read as the resulting scenario. Reports and evidence then embed that
+ * scenario, and no passwords.
+ * @returns a description of the import.
+ * @throws InputError
  */
 export function takeAsScenario(files: readonly string[], flags: Flags, about: About): string {
   const system = systemOf(files, flags.service);
@@ -62,7 +70,7 @@ function oneOf({ services }: System, about: About): Service {
   return drilled ?? clusters.find((one) => nodesOf(one) > 1) ?? clusters[0] ?? services[0]!;
 }
 
-/** With as many nodes as a flag says, spread over its domains. */
+/** Applies the node count of a flag to a service, spreading the nodes over its failure domains. */
 function withNodes(service: Service, given: unknown): Service {
   const nodes = Number(stripCountedNoun(String(given), ["nodes"]));
   if (!Number.isInteger(nodes) || nodes < 1) return service;
@@ -75,13 +83,16 @@ function withNodes(service: Service, given: unknown): Service {
   return changed(service, { domains, fields: { nodes } });
 }
 
-/** The settings of one software mean nothing to another. */
+/** Drops a service's platform settings if a flag selects another platform, to which they would mean nothing. */
 const onPlatform = (service: Service, given: unknown): Service =>
   given === undefined || alike(String(given)) === alike(String(service.fields["platform.name"]?.value))
     ? service
     : changed({ ...service, summary: `${service.summary}, here on ${given}` }, { fields: { platform: undefined } });
 
-/** A plan keeps to the places that it is told of, and a region has three zones whatever is in them today. */
+/**
+ * Marks a service as the current design of a plan. A plan uses only the failure domains it is given, and a region has
+ * three zones, so missing ones are added.
+ */
 function asToday(service: Service): Service {
   const { domains = [] } = service;
   const missing =

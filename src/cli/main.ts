@@ -20,7 +20,7 @@ import { endProgress } from "./terminal/progress.js";
 import { withoutSecrets } from "./terminal/secrets.js";
 import { version } from "./version.js";
 
-/** The commands; each is loaded only when asked for. */
+/** The commands, each loaded on demand. */
 const COMMANDS: Readonly<Record<string, () => Promise<Command>>> = {
   run: () => import("./commands/run.js"),
   compare: () => import("./commands/compare.js"),
@@ -48,12 +48,18 @@ const COMMANDS: Readonly<Record<string, () => Promise<Command>>> = {
 interface Command {
   readonly command: string;
   readonly describe: string;
-  /** What it makes of the files of other programs; one cluster unless told. Null: its scenario is written, not read. */
+  /**
+   * What the command makes of imported config files. Default: one cluster. Null if it writes its scenario instead of
+   * reading it.
+   */
   readonly about?: About | null;
-  /** True where its work may be long, and is shared out: it has the flags for that. */
+  /** True if the command can run long and distributes its work. It then gets the flags for parallel computing. */
   readonly isLong?: boolean;
   readonly builder: (yargs: Argv) => Argv;
-  /** Reads its flags and files, and does nothing yet. @throws InputProblems */
+  /**
+   * Parses the command's flags and files without doing any work.
+   * @throws InputError
+   */
   readonly asked?: (flags: Flags) => Promise<unknown>;
   readonly handler: (flags: Flags) => Promise<number>;
 }
@@ -71,7 +77,10 @@ export async function main(given: readonly string[]): Promise<void> {
   }
 }
 
-/** Flags are known once their command is read, so that other letters are found there, and what they mean is read again. */
+/**
+ * Runs the command, and runs it again with the flags respelled if they were not recognized. Flags are known only after
+ * their command is loaded.
+ */
 async function obeyMeant(words: readonly string[], queue: string | undefined): Promise<number> {
   try {
     return await obey(words, queue);
@@ -89,7 +98,7 @@ async function obey(words: readonly string[], queue: string | undefined): Promis
     commands[0]!.about !== null && /[[<]scenario[\]>]$/.test(commands[0]!.command)
       ? await furtherFiles(words.slice(1))
       : [];
-  // Yargs takes the dash that stands for what is piped in for an empty word.
+  // Yargs would parse the dash that stands for standard input as an empty argument.
   const cli = yargs(words.toSpliced(2, further.length).map((word) => (word === "-" ? STDIN : word)))
     .scriptName("hasim")
     .usage(
@@ -105,7 +114,7 @@ async function obey(words: readonly string[], queue: string | undefined): Promis
     )
     .exitProcess(false)
     .fail((message, error) => {
-      // Yargs' own errors, such as a flag without its argument, are the person's.
+      // Yargs' own errors, such as a flag without its argument, are user errors.
       if (error && error.name !== "YError") throw error;
       const meant = flagsMeant(words, knownFlags(cli));
       throw meant ? new InOtherWords(meant) : notUnderstood(message, words, knownFlags(cli));
@@ -139,7 +148,10 @@ async function obey(words: readonly string[], queue: string | undefined): Promis
   return exit;
 }
 
-/** Yargs would take an unknown command for an argument too many. @throws InputProblems */
+/**
+ * Rejects an unknown command, which yargs would report as a surplus argument.
+ * @throws InputError
+ */
 function requireCommand(word: string | undefined): void {
   if (word === undefined || word.startsWith("-") || Object.hasOwn(COMMANDS, word)) return;
   const known = Object.keys(COMMANDS);
@@ -151,13 +163,16 @@ function requireCommand(word: string | undefined): void {
 
 const helpAsked = (words: readonly string[]): boolean => words.length === 0 || words.includes("--help");
 
-/** Yargs lays out the help of every command it obeys; where nobody will read it, it is to be short. */
+/**
+ * Hides all flags from the help. Yargs lays out the help of every command it runs, so it is kept short when nobody will
+ * read it.
+ */
 function hidden(cli: Argv): Argv {
   for (const flag of knownFlags(cli)) cli.hide(flag);
   return cli;
 }
 
-/** The command named, or all of them for help and for a wrong name. */
+/** Loads the named command, or all commands for help or an unknown name. */
 async function commandsFor(words: readonly string[]): Promise<Command[]> {
   const load = Object.hasOwn(COMMANDS, words[0] ?? "") ? [COMMANDS[words[0]!]!] : Object.values(COMMANDS);
   return Promise.all(load.map((one) => one()));

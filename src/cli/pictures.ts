@@ -12,19 +12,22 @@ import { wordsOfCall } from "./parallel/call.js";
 import type { REPORTS } from "./reports.js";
 import { version } from "./version.js";
 
-/** What of an answer is to be drawn, and where it is to be reported. */
+/** The chart file and HTML report to write for a result. */
 export interface Pictures {
   readonly chart: ChartFile | undefined;
   readonly report: string | undefined;
 }
 
-/** What the flags ask for. @throws InputProblems before long work when it could not be written at its end. */
+/**
+ * Returns the chart and report that the flags request.
+ * @throws InputError if one could not be written, so that this is known before a long run.
+ */
 export const picturesAsked = async (flags: Readonly<Record<string, unknown>>): Promise<Pictures> => ({
   chart: await chartAsked(flags),
   report: fileToWrite(flags, "report", [".html"]),
 });
 
-/** What an answer was made from: the scenarios, and the flags that give the same figures however long it was given at first. */
+/** The inputs of a result: its scenario files, and the flags that reproduce it whatever time budget it first had. */
 interface Origin {
   readonly scenarios: readonly (string | undefined)[];
   readonly replay?: readonly string[];
@@ -32,7 +35,7 @@ interface Origin {
 
 type Reports = typeof REPORTS;
 
-/** Draws and reports an answer, as far as that is asked for. */
+/** Writes the chart and the HTML report of a result, if they were requested. */
 export async function writePictures<Kind extends keyof Reports>(
   { chart, report }: Pictures,
   kind: Kind,
@@ -58,7 +61,7 @@ interface Way<Answer> {
   report(answer: Answer): Report;
 }
 
-/** The scenarios an answer is about, and the command that makes it again. */
+/** Collects the scenario files of a result and the command that reproduces it. */
 function madeFrom({ scenarios, replay = [] }: Origin): Made {
   const files = scenarios.flatMap((name) => {
     if (name === undefined) return [];

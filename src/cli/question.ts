@@ -13,18 +13,25 @@ import { readText } from "./files.js";
 import { wordsOfCall } from "./parallel/call.js";
 import { printInputWarnings } from "./terminal/warn.js";
 
-/** The scenario of a file, of flags alone, or of both. @throws InputProblems with everything that is wrong. */
+/**
+ * Reads a scenario from a file, from flags alone, or from both.
+ * @throws InputError listing every problem.
+ */
 function scenarioOf(file: string | undefined, overrides: Overrides) {
   if (file === undefined && overrides.architecture === undefined) {
     throw inputProblem("--arch", "say what to look at: a scenario file or an architecture", "--arch n+1");
   }
   const read = scenarioRead(file, `${overrides.architecture}`, overrides);
   if (file !== undefined) return read;
-  // In whatever letters the flag had it.
+  // Use the architecture's canonical spelling as the title, however the flag spelled it.
   return { ...read, scenario: { ...read.scenario, title: read.scenario.architecture } };
 }
 
-/** The scenario of a file with flags over it, or of flags alone, which `name` then stands for. @throws InputProblems */
+/**
+ * Reads a scenario file with flags applied over it or, without a file, a scenario of flags alone that messages call
+ * `name`.
+ * @throws InputError
+ */
 export function scenarioRead(file: string | undefined, name: string, overrides: Overrides = {}) {
   const text = file === undefined ? "{}" : readText(file);
   const read = requireValid(readScenario(text, file ?? name, loadCatalogue(), overrides));
@@ -35,23 +42,23 @@ export function scenarioRead(file: string | undefined, name: string, overrides: 
 /** The commands whose results list a scenario's input warnings. The others print them to stderr. */
 const LIST_WARNINGS: ReadonlySet<string> = new Set(["run", "solve", "compare", "check"]);
 
-/** Prints the input warnings of a scenario that a command reads without `scenarioRead`. */
+/** Prints the input warnings of a scenario that a command reads without `readScenarioWithFlags`. */
 export function warnAboutInput(text: string, fileName: string, overrides: Overrides = {}): void {
   printInputWarnings(readDocument(text, fileName, loadCatalogue(), overrides).warnings);
 }
 
-/** Has the file an experiment? Whether it is sound is another question. */
+/** Checks whether a scenario file has an `experiment` section, without validating it. */
 export function hasExperiment(file: string): boolean {
   return "experiment" in documentOf(file);
 }
 
-/** The number of nodes a file says; undefined where it says none, or none that is a number. */
+/** Returns the node count in a scenario file, or undefined if it is missing or not a number. */
 export function writtenNodes(file: string): number | undefined {
   const { nodes } = documentOf(file);
   return typeof nodes === "number" ? nodes : undefined;
 }
 
-/** A scenario that names its platform and has no drill is drilled on that: the fields that say so. */
+/** Returns the overrides that drill a scenario on its own platform, if it names one and has no `drill` section. */
 export function drillOnItsPlatform(file: string): Overrides {
   const { platform, drill } = documentOf(file);
   if (drill !== undefined || typeof platform?.name !== "string") return {};
@@ -64,18 +71,24 @@ interface Glanced {
   readonly platform?: { readonly name?: unknown; readonly settings?: unknown };
 }
 
-/** What a file says, in the spelling of the schema; nothing where it cannot be read. */
+/** Returns a file's unvalidated contents with normalized keys, or an empty object if it cannot be parsed. */
 function documentOf(file: string): Glanced {
   const { data } = readDocument(readText(file), file, loadCatalogue());
   return typeof data === "object" && data !== null ? data : {};
 }
 
-/** The scenario and its design. @throws InputProblems with everything that is wrong, what does not fit the design included. */
+/**
+ * Reads a scenario and resolves its design.
+ * @throws InputError listing every problem, including settings that do not fit the design.
+ */
 export function questionOf(file: string | undefined, overrides: Overrides): Question {
   return questionIn(scenarioOf(file, overrides));
 }
 
-/** The same, or the problems, where one of several questions may be wrong. */
+/**
+ * Reads a scenario and resolves its design, returning any problems instead of throwing. Use it when one of several
+ * queries may be invalid.
+ */
 export function questionOrProblems(file: string | undefined, overrides: Overrides): Question | InvalidInput {
   try {
     return questionOf(file, overrides);
@@ -84,7 +97,10 @@ export function questionOrProblems(file: string | undefined, overrides: Override
   }
 }
 
-/** The stack that a file is about, or else the cluster: as it is, and with its presets elsewhere in their ranges. @throws InputProblems */
+/**
+ * Reads the stack that a scenario describes or, for a single cluster, its query with the preset variations.
+ * @throws InputError
+ */
 export function stackOrCluster(file: string | undefined, overrides: Overrides): StackQuestion | Varied {
   const read = scenarioOf(file, overrides);
   return stackIn(read) ?? varied(questionIn(read), read);

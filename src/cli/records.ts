@@ -8,7 +8,10 @@ import { placeOf } from "./outputs/place.js";
 import { appendLine } from "./outputs/write.js";
 import { version } from "./version.js";
 
-/** When, with what and on which scenario a drill is played. The date is the only thing here that the next run has not. */
+/**
+ * Records when a drill is run, with which version and on which scenario. Only the timestamp differs between identical
+ * runs.
+ */
 export function circumstancesOf(file: string | undefined, overrides: Overrides): Circumstances {
   const scenarioText = file === undefined ? "{}" : readText(file);
   return {
@@ -20,7 +23,10 @@ export function circumstancesOf(file: string | undefined, overrides: Overrides):
   };
 }
 
-/** Ready for one more drill? A damaged line is named and stays where it is. @throws InputProblems when the file holds something else. */
+/**
+ * Checks that a drill can be appended to a history file. A damaged line is reported and left in place.
+ * @throws InputError if the file is not a drill history.
+ */
 export function requireHistory(file: string): void {
   const { lines, wrong } = historyIn(file);
   if (wrong === undefined) return;
@@ -32,14 +38,17 @@ export function requireHistory(file: string): void {
   process.stderr.write(printable(`${place}: ${what}; it stays there, and the trend is without it\n`));
 }
 
-/** Adds a drill to those kept in a file, whoever else does so now; gives all of the same scenario, this one last. */
+/**
+ * Appends a drill to a history file, safely alongside other writers. Returns all entries for the same scenario, this
+ * one last.
+ */
 export function keepInHistory(file: string, drill: HistoryLine): HistoryLine[] {
   const { lines } = historyIn(file);
   appendLine(file, JSON.stringify(drill));
   return [...lines.filter(({ scenario }) => scenario === drill.scenario), drill];
 }
 
-/** What a file has kept; nothing when it is yet to be made, or only takes what comes. */
+/** Reads a history file. It counts as empty if it does not exist yet or is a stream. */
 function historyIn(file: string): ReturnType<typeof readHistory> {
   const { found, stream } = placeOf(file);
   return found?.isFile() && stream === undefined ? readHistory(readText(file)) : { lines: [] };

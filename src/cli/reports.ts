@@ -16,7 +16,7 @@ import { withSloReport } from "../report/slo.js";
 import { stackReport } from "../report/stack.js";
 import { sweepReport } from "../report/sweep.js";
 
-/** How each kind of answer is drawn and reported; loaded only when somebody asks. */
+/** The chart and report builders for each kind of result. This module is loaded only when one is requested. */
 export const REPORTS = {
   result: { charts: chartsOfResult, report: withSloReport(resultReport) },
   stack: { charts: chartsOfStack, report: withSloReport(stackReport) },

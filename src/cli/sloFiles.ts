@@ -13,7 +13,11 @@ import { readSource, STDIN } from "./files.js";
 import { type Flags, textsOf } from "./flags/given.js";
 import { textStyle } from "./flags/outputFlags.js";
 
-/** The SLOs in a file; undefined if it has none of Sloth, Pyrra or OpenSLO. The readers are loaded only then. @throws InputProblems */
+/**
+ * Reads the SLOs in a file. Returns undefined if it is not in Sloth, Pyrra or OpenSLO format, in which case the parsers
+ * are not loaded.
+ * @throws InputError
+ */
 export async function readSloFile(file: string): Promise<SloFile | undefined> {
   const source = readSource(file);
   if (!mentionsSloFormat(source.text) || hasTelltaleKey(source.text)) return undefined;
@@ -27,23 +31,23 @@ export async function readSloFile(file: string): Promise<SloFile | undefined> {
 
 const PLANNING: readonly string[] = ["plan", "capacity"];
 
-/** A call whose SLO files have been turned into flags, and what was understood of them. */
+/** A command's flags after its SLO files were converted to flags, and notes on what was read from them. */
 interface Resolved {
   readonly flags: Flags;
   readonly understood: readonly string[];
 }
 
 /**
- * Replaces the SLO files of a call, given as `--slo FILE` or among its other files, by the flags that say the same. The planning
- * commands take the target as their availability objective.
+ * Replaces the SLO files on a command line, given as `--slo FILE` or among its other files, with the equivalent flags.
+ * The planning commands use the target as their availability objective.
  * @param known the flags of the command.
- * @throws InputProblems
+ * @throws InputError
  */
 export async function resolveSloFiles(given: Flags, known: readonly string[]): Promise<Resolved> {
   const named = [...textsOf(given.scenario), ...textsOf(given.others), ...textsOf(given.files)];
   const beside = new Map<string, SloFile>();
   for (const file of given.scenario === undefined ? [] : named) {
-    // A file that cannot be read is reported by whoever reads it as a scenario.
+    // A file that cannot be read is reported later, when it is read as a scenario.
     const found = existsSync(file) || file === STDIN ? await readSloFile(file) : undefined;
     if (found) beside.set(file, found);
   }
@@ -84,21 +88,23 @@ export async function resolveSloFiles(given: Flags, known: readonly string[]): P
     if (name !== undefined) throw inputProblem("--slo-name", `${selected.none}; choose another, or leave this out`);
     return { flags, understood: [formatNotes([`${files.join(", ")}: not used: ${selected.none}.`])] };
   } catch (error) {
-    // A manifest is there for its workloads, and stays usable if an SLO among them is not.
+    // A manifest is given for its workloads, so it stays usable even if an SLO in it is not.
     if (!(error instanceof InputProblems) || dedicated.length > 0 || name !== undefined) throw error;
     const [{ file, path, message }] = error.problems as [InputProblems["problems"][number]];
     return { flags, understood: [formatNotes([`${file}: its SLOs are not used: ${path} ${message}.`])] };
   }
 }
 
-/** The file that `--slo` names; undefined if it gives a target, well formed or not. */
+/** Returns the file that `--slo` names, or undefined if the value is a target, valid or not. */
 function findExplicitFile(value: unknown): string | undefined {
   const text = value === undefined ? "" : String(value);
   if (text === "" || "value" in parseAvailability(text)) return undefined;
   return text === STDIN || existsSync(text) || /\.(ya?ml|json)$/i.test(text) ? text : undefined;
 }
 
-/** `compare` has its further files as `others`, every other command as `files`. */
+/**
+ * Removes files from a command's flags. `compare` keeps its extra files in `others`, every other command in `files`.
+ */
 function withoutFiles(flags: Flags, named: readonly string[], removed: readonly string[]): Flags {
   if (removed.length === 0) return flags;
   const [scenario, ...rest] = named.filter((file) => !removed.includes(file));
@@ -121,13 +127,16 @@ const applyAvailability = (flags: Flags, { slo, notes }: ImportedSlo): Resolved 
   understood: [formatNotes([notes[0]!, "It is used as the long-run availability objective."])],
 });
 
-/** The first sentence at the margin and the others indented, with a blank line after them. */
+/** Formats notes with all but the first indented, followed by a blank line. */
 function formatNotes(notes: readonly string[]): string {
   const { width } = textStyle();
   return `${printable(notes.flatMap((note, i) => wrapped(i === 0 ? note : `  ${note}`, width, 2)).join("\n"))}\n\n`;
 }
 
-/** What `check` says about a file that holds only SLOs; undefined for any other file. @throws InputProblems */
+/**
+ * Returns the output of `check` for a file that holds only SLOs, or undefined for any other file.
+ * @throws InputError
+ */
 export async function checkSloFile(file: string): Promise<string | undefined> {
   const found = await readSloFile(file);
   if (!found?.holdsOnlySlos) return undefined;

@@ -3,47 +3,53 @@ import { Early } from "./early.js";
 import { type Hands, type Offer, type Reply, sharedCell, Ticket, take } from "./hands.js";
 import { orderOf } from "./order.js";
 
-/** Results by their keys. */
+/** A cache of task results by key. */
 export interface Store {
   get(key: string): Reply["done"];
   put(key: string, result: unknown): void;
 }
 
-/** Tasks under way for each who works: none of them idles while the thread that asks is busy with a long one. */
+/** Tasks in flight per worker, so that none idles while the calling thread is busy with a long task. */
 const AHEAD = 4;
-/** Milliseconds after which a task is long: its own tasks are then shared out too. */
+/** A task that has run this long has its subtasks distributed too. */
 const LONG = 500;
 /**
- * Milliseconds of idle waiting after which a task is done here as well, as who took it may be gone: as long as the work had lasted, within
- * these. What is begun here cannot be broken off when the reply comes after all.
+ * Limits on how long to wait idly before also running a task here, since its worker may be gone. Within them, the
+ * timeout is as long as the work has lasted. A task started here cannot be interrupted if the reply arrives after all.
  */
 const PATIENCE = { least: 2000, most: 20_000 } as const;
 
-/** Milliseconds of a work that tell its pace. */
+/** Work must have run this long before its pace is extrapolated. */
 const PACE = 30;
-/** A work of which nobody knows the end is taken to go on so many times as long as it has lasted. */
+/** Work of unknown length is assumed to continue for this many times as long as it has lasted. */
 const OPEN_ENDED = 5;
 
 interface Job {
   readonly task: Task;
   readonly offer: Offer;
-  /** Set when it has ended; a failed one is done once more when its result is asked for. */
+  /** Set when the task has ended. A failed task is run again here when its result is requested. */
   outcome?: Reply["done"] | "failed";
 }
 
-/** Shares out tasks. The thread that asks works too: it does the task that it needs unless that is taken, and others while it waits. */
+/**
+ * Distributes tasks to executors. The calling thread also works: it runs the task it needs unless that is taken, and
+ * other tasks while it waits.
+ */
 export class Dispatcher implements Pool {
-  /** How many results came from where. */
+  /** Number of results by source. */
   readonly counts = { here: 0, elsewhere: 0, stored: 0, failed: 0 };
   private readonly open = new Map<number, Job>();
   private readonly early = new Early();
   private readonly bell = sharedCell();
   private readonly since = performance.now();
   private offers = 0;
-  /** The task that this thread is in: since when, and the first offer that is its own. */
+  /** The task that this thread is running: its start time, and the id of its first subtask. */
   private within = { since: Number.NEGATIVE_INFINITY, from: 0 };
   private longest = 0;
-  /** Of each work when it was first told of, and how far it was then; the most milliseconds that any had left at its pace. */
+  /**
+   * The time and fraction of each piece of work's first progress report. `remainingWorkMs` is the largest remaining
+   * time extrapolated from them.
+   */
   private readonly works = new WeakMap<object, { readonly since: number; readonly share: number }>();
   private foreseen = 0;
 
@@ -107,7 +113,7 @@ export class Dispatcher implements Pool {
     }
   }
 
-  /** Does the oldest task that nobody has taken; within a task only one of its own. False where there is none. */
+  /** Runs the oldest unclaimed task; inside a task, only one of its subtasks. Returns false if there is none. */
   private help(): boolean {
     for (const job of this.open.values()) {
       if (job.offer.id < this.within.from || !take(job.offer)) continue;

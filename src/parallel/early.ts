@@ -2,17 +2,20 @@ import type { Begun, Task } from "../kernel/tasks/task.js";
 
 interface Waiting {
   readonly task: Task;
-  /** Set once it has been handed over. */
+  /** Set once the task has been handed over to executors. */
   begun?: Begun<unknown>;
 }
 
-/** Tasks that were begun while nobody could help. Each is done when its result is asked for, unless help has come by then. */
+/**
+ * Tasks submitted while no executor was available. Each runs inline when its result is requested, unless it has been
+ * handed over by then.
+ */
 export class Early {
   private readonly waiting = new Set<Waiting>();
-  /** Since when this thread is in one of them. */
+  /** When this thread started running one of the tasks. */
   private since: number | undefined;
 
-  /** Milliseconds of work, if each that waits takes as long as the present one has so far. */
+  /** The remaining work, assuming that each waiting task takes as long as the current one has so far. */
   get foreseen(): number {
     return this.since === undefined ? 0 : (performance.now() - this.since) * this.waiting.size;
   }

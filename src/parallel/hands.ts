@@ -1,27 +1,36 @@
 import type { MessagePort } from "node:worker_threads";
 import type { Order } from "./order.js";
 
-/** An order that is shown to all who help; whoever takes it first does it. */
+/** A serialized task that is offered to all workers. The first to claim it runs it. */
 export interface Offer extends Order {
   readonly id: number;
-  /** One cell that threads share: OPEN, TAKEN, or OVER once nobody waits for it. */
+  /** A shared cell with the `JobClaimStatus`: OPEN, TAKEN, or OVER once nobody is waiting for the result. */
   readonly ticket: Int32Array;
-  /** One cell that counts replies: the thread that asks sleeps on it. */
+  /** A shared cell that counts replies. The calling thread sleeps on it. */
   readonly bell: Int32Array;
 }
 
 export interface Reply {
   readonly id: number;
-  /** Left out: it could not be done, and who asked does it himself. So an error is thrown where it would be without help. */
+  /**
+   * Absent if the job failed. The caller then runs it itself, so that an error is thrown where it would be without
+   * workers.
+   */
   readonly done?: { readonly result: unknown };
 }
 
-/** Some who do tasks. Studies are synchronous, so nothing here may wait for the event loop of the thread that asks. */
+/**
+ * Runs tasks outside the calling thread: on worker threads or through a remote queue. Studies are synchronous, so
+ * nothing here may depend on the calling thread's event loop.
+ */
 export interface Hands {
-  /** How many tasks they can do at once, as of now. @param foreseen milliseconds of work that are known to be left. */
+  /**
+   * Returns how many tasks can currently run at once.
+   * @param remainingWorkMs the work known to be left.
+   */
   count(foreseen: number): number;
   offer(offer: Offer): void;
-  /** The next reply that has come. */
+  /** Returns the next reply that has arrived, if any. */
   receive(): Reply | undefined;
   close(): Promise<unknown>;
 }
@@ -30,7 +39,7 @@ export const Ticket = { OPEN: 0, TAKEN: 1, OVER: 2 } as const;
 
 export const sharedCell = (): Int32Array => new Int32Array(new SharedArrayBuffer(4));
 
-/** True for the first who asks. */
+/** Atomically claims a job. Returns true only for the first caller. */
 export const take = ({ ticket }: Offer): boolean =>
   Atomics.compareExchange(ticket, 0, Ticket.OPEN, Ticket.TAKEN) === Ticket.OPEN;
 

@@ -15,24 +15,27 @@ import type { Store } from "./dispatcher.js";
 import type { Reply } from "./hands.js";
 import { build, sealed, unsealed } from "./order.js";
 
-/** Results in a folder, a file for each, under the build that found them. Several programs may use it at once. */
+/**
+ * Caches task results on disk, one file each, in a directory named after the build. Several processes may use it at
+ * once.
+ */
 export class Kept implements Store {
-  /** Files that were found damaged; their tasks are done again. */
+  /** Number of corrupt files found. Their tasks are run again. */
   damaged = 0;
-  /** Why a result could not be written; the work goes on without. */
+  /** The error if a result could not be written. The work continues without caching it. */
   trouble: unknown;
   private readonly folder: string;
 
-  /** @throws the error of the system where the folder cannot be made or written to. */
+  /** @throws the system error if the directory cannot be created or written to. */
   constructor(folder: string) {
     this.folder = resolve(folder, `hasim-${build()}`);
     const made = madeFor(this.folder);
     accessSync(this.folder, constants.W_OK);
-    // That was a try: a question that is wrong leaves nothing behind.
+    // That was only a probe: an invalid request should leave nothing behind.
     try {
       for (const one of made) rmdirSync(one);
     } catch {
-      // Another program has begun to use it.
+      // Another process has started using it.
     }
   }
 
@@ -60,7 +63,10 @@ export class Kept implements Store {
   }
 }
 
-/** Makes a folder and those around it, which Node would try for ever below /proc. @returns those that were missing, innermost first. */
+/**
+ * Creates a directory and its parents. Node's own recursive mkdir loops forever below /proc.
+ * @returns the directories that were missing, innermost first.
+ */
 function madeFor(folder: string): string[] {
   if (existsSync(folder)) return [];
   const around = folder === dirname(folder) ? [] : madeFor(dirname(folder));

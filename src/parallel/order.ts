@@ -8,12 +8,12 @@ import { remembered } from "../kernel/remembered.js";
 import type { Task } from "../kernel/tasks/task.js";
 import { packed } from "./packing.js";
 
-/** A task as it leaves its thread. */
+/** A task in the form in which it is sent to other threads. */
 export interface Order {
-  /** Names its result: a hash of the build and of all below. */
+  /** The cache key of the result: a hash of the build id and of the fields below. */
   readonly key: string;
   readonly name: string;
-  /** Packed, in memory that threads share. */
+  /** The serialized input, in shared memory. */
   readonly about: { readonly hash: string; readonly bytes: Uint8Array };
   readonly part: readonly number[];
 }
@@ -23,7 +23,10 @@ export const hashOf = (...parts: readonly (string | Uint8Array)[]): string =>
 
 let built: string | undefined;
 
-/** The version and a hash of its sources, "0.2.0+3f2a9c1b04de": results of two builds are never mixed. */
+/**
+ * Returns the version and a hash of its sources, such as "0.2.0+3f2a9c1b04de". Results of different builds are never
+ * mixed.
+ */
 export const build = (): string => (built ??= readFileSync(join(packageFolder, "dist/build.txt"), "utf8"));
 
 const shared = remembered((about: object): Order["about"] => {
@@ -40,13 +43,16 @@ export function orderOf({ name, about: subject, part }: Task): Order {
 
 const SEAL = 64;
 
-/** A result as bytes, behind a hash of them and of its key. */
+/** Serializes and compresses a result, prefixed with a checksum of the bytes and the key. */
 export function sealed(key: string, result: unknown): Buffer {
   const bytes = deflateRawSync(serialize(result), { level: 1 });
   return Buffer.concat([Buffer.from(hashOf(key, bytes)), bytes]);
 }
 
-/** Undefined where the bytes are damaged, are those of another key, or were written by a Node that this one cannot read. */
+/**
+ * Decodes a result. Returns undefined if the bytes are corrupt, belong to another key, or were written by an
+ * incompatible Node version.
+ */
 export function unsealed(key: string, all: Buffer): { readonly result: unknown } | undefined {
   const bytes = all.subarray(SEAL);
   if (all.toString("latin1", 0, SEAL) !== hashOf(key, bytes)) return undefined;

@@ -1,9 +1,9 @@
 import { madeBy, recipeOf } from "../kernel/tasks/recipes.js";
 
 /**
- * What a task is about, as JSON: the same text for the same thing. A list begins with what it stands for. What is met a second time is
- * named by its number, as readings tell laws apart by identity.
- * @throws TypeError for a function or an instance outside anything with a recipe.
+ * Serializes a task's input as JSON, giving the same text for equal inputs. Each array starts with a type tag. An
+ * object that occurs again is written as a reference, because solvers distinguish distributions by identity.
+ * @throws TypeError for a function or class instance that is not inside an object with a recipe.
  */
 export function packed(about: object): string {
   const met = new Map<object, number>();
@@ -27,6 +27,7 @@ export function packed(about: object): string {
   return JSON.stringify(flat(about));
 }
 
+/** Rebuilds a task's input from the output of `serializeTaskInput`. */
 export function unpacked(text: string): object {
   const met: object[] = [];
   const noted = (made: object): object => met[met.push(made) - 1]!;

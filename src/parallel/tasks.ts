@@ -1,4 +1,4 @@
-// Tasks and recipes are known once their modules are loaded: these load all that have any.
+// Tasks and recipes register themselves when their modules load. These imports load every module that defines any.
 import "../api/answers.js";
 import "../planner/capacity/capacity.js";
 import "../study/compare/sweep.js";

@@ -5,42 +5,42 @@ import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from "
 import { packageFolder } from "../api/catalogue.js";
 import type { Hands, Offer, Reply } from "./hands.js";
 
-/** Milliseconds of work before the first thread is started, and from one to the next: a short question starts none, or few. */
+/** Delay before the first thread starts, and between later ones, so that a short request starts few or none. */
 const FIRST_AFTER = 500;
 const NEXT_AFTER = 30;
-/** Work that is foreseen to take so many milliseconds starts them at once. Its pace at first is several times slower than later. */
+/** Work forecast to take this long starts threads at once. Its initial pace is several times slower than later. */
 const LONG = 3000;
 /**
- * Node compiles and collects on other cores, and every thread compiles for itself: while work is varied and young, a thread keeps so many
- * cores busy, and one too many slows the others by more than it does. That is over after so many milliseconds.
+ * Node compiles and collects garbage on other cores, and every thread compiles separately. During warm-up a thread
+ * therefore keeps `cores` cores busy, and one thread too many slows the others by more than it contributes.
  */
 const YOUNG = { cores: 1.4, until: 8000 } as const;
 
 export const MOST_THREADS = 512;
 
-/** A thread that runs a script of `scripts/`, as the build has bundled it, and the line to it. */
+/** Starts a worker thread that runs a bundled script from `scripts/`, and returns it with its message port. */
 export function started(script: string, data: object = {}): { readonly worker: Worker; readonly port: MessagePort } {
   const { port1, port2 } = new MessageChannel();
   const worker = new Worker(join(packageFolder, "dist/bin", `${script}.js`), {
     workerData: { ...data, port: port2 },
     transferList: [port2],
-    // Flags of the program that asks, such as --input-type, are not meant for it.
+    // The parent process's flags, such as --input-type, do not apply to the worker.
     execArgv: [],
   });
   return { worker, port: port1 };
 }
 
-/** Threads beside the one that asks. */
+/** Runs tasks on worker threads in addition to the calling thread. */
 export class Threads implements Hands {
   private readonly all: ReturnType<typeof started>[] = [];
   private most: number;
-  /** The most while work is young. */
+  /** The maximum number of threads during JIT warm-up. */
   private readonly few: number;
-  /** When work began, and from when on they are started. */
+  /** When work began, and the time from which threads are started. */
   private since: number | undefined;
   private from = Number.POSITIVE_INFINITY;
 
-  /** @param workers threads in all; undefined: one for each core. */
+  /** @param workers the total number of threads; defaults to one per core. */
   constructor(workers: number | undefined) {
     this.most = (workers ?? cores()) - 1;
     this.few = (workers ?? Math.floor(cores() / YOUNG.cores)) - 1;
@@ -58,12 +58,12 @@ export class Threads implements Hands {
     try {
       while (all.length + 1 <= wanted) {
         const thread = started("thread");
-        // What a thread that has died had taken is done again (`PATIENCE`).
+        // A task claimed by a thread that dies is run again (see `REPLY_TIMEOUT_MS`).
         thread.worker.on("error", () => {}).unref();
         all.push(thread);
       }
     } catch {
-      // The system allows no more of them.
+      // The system allows no more threads.
       this.most = all.length;
     }
     return all.length;
@@ -86,7 +86,10 @@ export class Threads implements Hands {
   }
 }
 
-/** The cores that this program may use: a container or a job of Slurm sees all of its machine, and is given some. */
+/**
+ * Returns the number of cores that this process may use. A container or a Slurm job sees all cores of its machine but
+ * is allotted only some.
+ */
 export function cores(): number {
   const given = [quota(), Number(process.env.SLURM_CPUS_PER_TASK)].filter((count) => count > 0);
   return Math.ceil(Math.min(availableParallelism(), ...given));

@@ -7,39 +7,39 @@ import type { Ask, SoFar } from "../study/method/ask.js";
 import { sharedCell } from "./hands.js";
 import { MOST_THREADS, started } from "./threads.js";
 
-/** Who computes. The answer is the same whatever this says. */
+/** How an async call is computed. These options never affect the result. */
 export interface Computing {
-  /** Threads; one a core unless told. */
+  /** Number of threads; defaults to one per core. */
   readonly workers?: number;
-  /** A folder for finished blocks: a call that was ended or changed goes on from them. */
+  /** A directory for caching finished blocks, from which an aborted or modified call resumes. */
   readonly keep?: string;
-  /** Ends the work; the promise is rejected with its reason. */
+  /** Aborts the work; the promise is rejected with the signal's reason. */
   readonly signal?: AbortSignal;
 }
 
 type Name = Exclude<keyof typeof answers, "check">;
 type Answer<N extends Name> = Promise<ReturnType<(typeof answers)[N]>>;
 
-/** What the thread is asked that makes a call. */
+/** The request sent to the worker thread that makes a call. */
 export interface Call {
   readonly name: Name;
   readonly given: readonly unknown[];
   readonly ask: Partial<Ask>;
   readonly workers: number | undefined;
   readonly keep: string | undefined;
-  /** Milliseconds, where the time is limited; and a cell that is set once `goOn` says no. */
+  /** The time limit in milliseconds, if any, and a shared cell that is set once `goOn` returns false. */
   readonly left: number | undefined;
   readonly stop: Int32Array | undefined;
 }
 
-/** What it tells. */
+/** A message from the worker thread that makes a call. */
 export type Told =
   | { readonly progress: readonly [done: number, of: number | null, soFar: SoFar, what: string | undefined] }
   | { readonly result: unknown }
   | { readonly problems: readonly Problem[] }
   | { readonly tooMuch: string };
 
-/** Milliseconds from one question to `goOn` to the next. */
+/** Interval at which `goOn` is polled. */
 const GLANCE = 20;
 
 async function called<N extends Name>(
@@ -97,7 +97,7 @@ const asking =
   async (scenario: Given, overrides: Overrides = {}, ask: Partial<Ask> = {}, computing: Computing = {}): Answer<N> =>
     called(name, [textOf(scenario), textsIn(overrides)], ask, computing);
 
-/** `simulate` on all while the event loop goes on; and so the others. */
+/** Runs `simulate` on worker threads without blocking the event loop. The other async functions work the same way. */
 export const simulateAsync = asking("simulate");
 export const solveAsync = asking("solve");
 export const stackAsync = asking("stack");

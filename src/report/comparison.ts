@@ -38,14 +38,18 @@ import { wholeCost, yearlyCost } from "./run/costText.js";
 import { describeDataLoss } from "./run/lossWords.js";
 import { objectiveLines, painted, warningsText } from "./run/verdictText.js";
 
-/** Rows of verdicts and of all blocks, so that a warning still has room; designs beyond them are behind --details. */
+/**
+ * The row budget for verdicts and tables, chosen to leave room for a warning. Designs that do not fit appear only with
+ * `--details`.
+ */
 const ROWS = 15;
-/** Blank lines that can go before a design does. */
+/** The number of blank lines that may be dropped to make room for another design. */
 const SPARE_LINES = 1;
 
 /**
- * The answer of `compare` in what a person reads in ten seconds: for which work, who meets what is asked, each service by itself, all of them
- * together with their nodes and money, then what else the nodes asked for would buy. Each block says whose figures it has.
+ * Formats the one-screen summary of `compare`: the workload, which designs meet the objectives, per-service metrics,
+ * combined metrics with node count and cost, and what else the requested nodes could buy. Each table's heading states
+ * its scope.
  */
 export const briefCompare = inBrief<Comparison>((comparison, paint, width) => {
   const assumed = assumedCount(comparison.results.flatMap(({ assumptions }) => assumptions));
@@ -68,7 +72,10 @@ export const briefCompare = inBrief<Comparison>((comparison, paint, width) => {
   };
 }, "differences with intervals, recovery times, assumptions");
 
-/** How much the choice matters in production; then the range, causes and environment, unless the designs need those rows. */
+/**
+ * Formats how much the choice of design matters in production, followed by the range, causes and environment if the
+ * designs leave room for them.
+ */
 function formatBriefForecast(comparison: Comparison, rows: number, paint: Paint, width: number): string[] {
   const designs = rowsOf(comparison);
   const sentence = said(describeDifference(designs)).flatMap((text) => wrapped(text, width, 2).map(paint.bold));
@@ -77,7 +84,7 @@ function formatBriefForecast(comparison: Comparison, rows: number, paint: Paint,
   return context.length > 0 && all.length - SPARE_LINES + 2 * designs.length + 1 <= rows ? all : sentence;
 }
 
-/** The designs that meet a target which their forecast misses, grouped by those targets. */
+/** Formats the designs that meet a target but miss it in the production forecast, grouped by target. */
 function formatDesignsAtRisk(comparison: Comparison, paint: Paint, width: number): string[] {
   const rows = rowsOf(comparison);
   const getTargets = (row: Row): string => listRiskNames(row).join(", ");
@@ -88,7 +95,7 @@ function formatDesignsAtRisk(comparison: Comparison, paint: Paint, width: number
   return groups.length === 0 ? [] : formatRisk(`in production: ${groups.join("; ")}`, paint, width);
 }
 
-/** A line for the designs that meet every objective, one for those that miss some, one for what is too close to tell. */
+/** Formats one line each for the designs that meet every objective, miss at least one, or are inconclusive. */
 function verdicts(comparison: Comparison, paint: Paint, width: number): string[] {
   return (["met", "missed", "undecided"] as const).flatMap((verdict) => {
     const designs = rowsOf(comparison).flatMap((row) => {
@@ -101,11 +108,14 @@ function verdicts(comparison: Comparison, paint: Paint, width: number): string[]
   });
 }
 
-/** One interval a row is enough, that of the downtime. */
+/** Only the downtime column shows a confidence interval; one per row is enough. */
 const DOWNTIME = [bare(ofService("availability")), ofService("downtimePerYear")];
 const OUTAGES = [bare(ofService("outagesPerYear")), bare(BACK_WITHIN)];
 
-/** The figures of one service of each design. The last columns give way to those of the forecast where not all fit. */
+/**
+ * Formats the per-service metrics of each design. If the table is too wide, the outage columns are dropped in favor of
+ * the forecast columns.
+ */
 function formatEachService(designs: readonly (Result & { readonly name: string })[], width: number): string[] {
   const added = listMissingColumns(designs);
   const format = (count: number): string[] =>
@@ -121,7 +131,7 @@ const OF_ALL: readonly Column<Purchase>[] = [
 ];
 const COST: Column<Purchase> = ["costs a year", ({ cost }) => yearlyCost(cost)];
 
-/** Says what the figures of a table cover, apart from its columns of the forecast. */
+/** Describes whether a table's metrics (other than its forecast columns) include the environment. */
 function describeScope(results: readonly Result[]): string {
   const modeled = results.filter(({ forecast }) => forecast?.isModeled).length;
   if (modeled === 0) return " (cluster alone, except in production)";
@@ -131,7 +141,7 @@ function describeScope(results: readonly Result[]): string {
 function blocks(comparison: Comparison, rows: number, paint: Paint, width: number): string[] {
   const { results, unit } = comparison;
   const purchases = purchasesOf(comparison);
-  // A design has two rows, and one is kept for an alternative.
+  // Each design takes two rows, and one row is reserved for an alternative.
   const main = purchases.filter(({ alternative }) => !alternative).slice(0, Math.floor((rows - 1) / 2));
   const designs = main.map(({ design, name }) => ({ ...results[design]!, name }));
   const each = formatEachService(designs, width);
@@ -149,7 +159,7 @@ function blocks(comparison: Comparison, rows: number, paint: Paint, width: numbe
   ];
 }
 
-/** As many as there are rows for; the others are counted. */
+/** Lists as many alternatives as fit in `rows`, and counts the rest. */
 function alternatives(comparison: Comparison, rows: number): string[] {
   const all = purchasesOf(comparison).filter(({ alternative }) => alternative);
   const carried = ({ services }: Purchase) => `${services} of ${comparison.unit.services} services`;
@@ -158,10 +168,13 @@ function alternatives(comparison: Comparison, rows: number): string[] {
 }
 
 const HEAD = ["architecture", nameOf("availability"), nameOf("outagesPerYear"), "recovery"];
-/** Columns the words for a design get in the table. */
+/** The width of a design's description in the table, in characters. */
 const DESIGN = 18;
 
-/** The answer of `compare` for a person: one row an architecture, per service; then the differences with intervals. */
+/**
+ * Formats the detailed output of `compare`: per-service metrics for each architecture, then the differences with
+ * confidence intervals.
+ */
 export const compareText = inSections<Comparison>(
   (comparison, paint) => [paint.bold(unitText(comparison))],
   (comparison, paint, width) => warningsText({ warnings: warningsInAll(comparison) }, paint, width),
@@ -175,7 +188,7 @@ export const compareText = inSections<Comparison>(
   ({ results }, paint, width) => titled(paint.bold("Notes"), listed(notesOfPlatforms(results), width)),
 );
 
-/** Both numbers of each design, and how much the choice matters in production. */
+/** Formats each design's downtime as modeled and in production, and how much the choice matters in production. */
 function formatForecasts(comparison: Comparison, paint: Paint, width: number): string[] {
   const rows = rowsOf(comparison);
   const environments = describeEnvironments(rows);
@@ -188,7 +201,7 @@ function formatForecasts(comparison: Comparison, paint: Paint, width: number): s
   ];
 }
 
-/** Each objective of each design. */
+/** Lists the objectives of all designs, each labeled with its design. */
 const objectivesIn = (comparison: Comparison) =>
   rowsOf(comparison).flatMap(({ name, objectives }) => objectives.map((one) => ({ ...one, design: name })));
 
@@ -198,28 +211,30 @@ function objectivesText(comparison: Comparison, paint: Paint, width: number): st
   return titled(paint.bold("Objectives"), [...objectiveLines(all, paint), ...risks]);
 }
 
-/** Where the terminal is too narrow for the table, each architecture gets lines of its own. */
+/**
+ * Formats the per-service table. If the terminal is too narrow for it, each architecture gets its own block of lines.
+ */
 function eachText({ results }: Comparison, paint: Paint, width: number): string[] {
   const rows = results.map((result) => rowOf(result, paint));
   const drawn = framed(rows, paint.isColorSupported);
   return [paint.bold("Each service by itself"), widthOf(drawn) > width ? stacked(rows) : drawn];
 }
 
-/** Each warning once, with the designs it concerns. */
+/** Merges the warnings of all designs, so that each appears once, prefixed with the designs it applies to. */
 const warningsInAll = (comparison: Comparison, select = ({ warnings }: Row) => warnings): Result["warnings"] =>
   warningsOf(rowsOf(comparison).map((row) => ({ ...row, warnings: select(row) }))).map(({ code, text, of }) => ({
     code,
     text: `${ofAny(of, ({ name }) => name).join(", ")}: ${text}`,
   }));
 
-/** What all are compared for. */
+/** Describes the workload that all designs are compared on. */
 function unitText({ unit: { services, because }, purchases }: Comparison): string {
   if (services === 1) return "For the same work: one service, which each serves";
   const uneven = purchases.some((one) => !one.alternative && one.services !== services);
   return `For the same work: ${services} services, ${because}${uneven ? "; some carry more" : ""}`;
 }
 
-/** Purchases by the names of their designs: "5 × single". */
+/** Lists the purchases, each named after its design, such as "5 × single". */
 function purchasesOf(comparison: Comparison): (Purchase & { readonly name: string })[] {
   const designs = rowsOf(comparison);
   const name = ({ copies, design }: Purchase) => `${copies > 1 ? `${copies} × ` : ""}${designs[design]!.name}`;
@@ -228,7 +243,7 @@ function purchasesOf(comparison: Comparison): (Purchase & { readonly name: strin
 
 const NODES: Column<Purchase> = ["nodes", ({ nodes }) => `${nodes}`];
 
-/** All services of each purchase together, with the nodes and the money they take. */
+/** Builds table rows with the combined metrics of all services in each purchase, and its node count and cost. */
 function togetherRows(comparison: Comparison): string[][] {
   const { purchases, unit } = comparison;
   return sideBySide(
@@ -247,7 +262,7 @@ function rowOf(result: Result, paint: Paint): string[] {
   const design = wrapped(`${understood}, ${counted(nodes, "node")}`, DESIGN);
   return [
     [paint.bold(architecture), ...design].join("\n"),
-    // An availability has the interval of the downtime below it.
+    // The availability omits its confidence interval, because the downtime below it shows one.
     `${withoutInterval(availability(perService.unavailability))}\n${onTwoLines(duration(perService.downtimePerYear, "/year"))}`,
     onTwoLines(rate(perService.outagesPerYear)),
     recovery(result, paint),
@@ -263,7 +278,7 @@ function recovery({ rto, outageDuration }: Result, paint: Paint): string {
   );
 }
 
-/** A figure above its interval. */
+/** Moves a metric's confidence interval onto a second line. */
 function onTwoLines(text: string): string {
   return text.replace(/ \(|; /, (gap) => (gap === "; " ? ";\n" : "\n("));
 }
@@ -275,7 +290,7 @@ function framed(rows: readonly string[][], colour: boolean): string {
   return drawn.toString();
 }
 
-/** Columns of a drawn table: the characters of its top border, which may stand between colour codes. */
+/** Returns the width of a rendered table by counting the characters of its top border, which ignores color codes. */
 function widthOf(drawn: string): number {
   return (drawn.split("\n")[0] ?? "").replace(/[^┌─┬┐]/g, "").length;
 }
@@ -297,7 +312,7 @@ function differencesText({ differences }: Comparison, paint: Paint): string[] {
   return differences.length === 0 ? [] : [paint.bold(title), ...columns(differenceRows(differences))];
 }
 
-/** What each has more than the one it is held against. */
+/** Builds table rows with each design's difference from its baseline. */
 const differenceRows = (differences: readonly Difference[]): string[][] =>
   sideBySide(
     differences,
@@ -306,18 +321,18 @@ const differenceRows = (differences: readonly Difference[]): string[][] =>
     [nameOf("outagesPerYear"), ({ outagesPerYear }) => signed(outagesPerYear, rate)],
   );
 
-/** Which settings of the platforms nobody gave, each said once. */
+/** Formats the platform settings that were left at their defaults, without duplicates. */
 function assumedText({ results }: Comparison, paint: Paint, width: number): string[] {
   const all = results.flatMap(({ assumptions }) => assumptions.filter(({ what }) => what.startsWith("platform.")));
   const texts = ofAny(all, (one) => assumptionLines(one, width).join("\n"));
   return titled(paint.bold("Assumed of the platform"), texts.map(paint.dim));
 }
 
-/** What the platforms replaced. */
+/** Lists the notes on what the platform models replaced. */
 const notesOfPlatforms = (results: readonly Result[]): string[] =>
   ofAny(results, ({ notes }) => notes).filter((note) => note.startsWith("platform "));
 
-/** The report of `compare`. */
+/** Builds the report document for `compare`. */
 export function comparisonReport(comparison: Comparison): Report {
   const { differences } = comparison;
   const rows = rowsOf(comparison);

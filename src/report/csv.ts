@@ -5,12 +5,13 @@ import type { StackResult } from "../results/stack.js";
 
 const COLUMNS = ["scenario", "architecture", "figure", "mean", "low", "high", "level"];
 
-/** A cell: a text, a number, or empty for null. */
+/** A CSV cell; null is written as an empty cell. */
 export type Cell = string | number | null;
 
 /**
- * Every figure of the results as CSV, one row a figure, named by its path in `--json`; a stack has no architecture. Units as there:
- * seconds, per year, shares of one. Numbers without an interval leave low, high and level empty, as do bounds that are not known.
+ * Formats results as CSV, with one row per metric, named by its path in `--json`. Units are those of the JSON: seconds,
+ * rates per year and fractions. `low`, `high` and `level` are empty for numbers without a confidence interval, as are
+ * unknown bounds and the architecture of a stack.
  */
 export function resultCsv(results: readonly (Result | StackResult)[]): string {
   const rows = results.flatMap((result) => {
@@ -21,13 +22,14 @@ export function resultCsv(results: readonly (Result | StackResult)[]): string {
 }
 
 /**
- * Rows as CSV that no spreadsheet takes for formulas, not even one that divides cells at semicolons, as in half of Europe. There
- * is no byte order mark, by which Excel would know UTF-8: to most programs it is a part of the first column's name.
+ * Formats rows as CSV that is safe from formula injection, even in spreadsheets that split cells at semicolons, as in
+ * much of Europe. It writes no byte order mark: Excel would recognize UTF-8 by it, but most programs read it as part of
+ * the first column's name.
  */
 export const csvText = (rows: readonly (readonly Cell[])[]): string =>
   stringify([...rows], { cast: { string: harmless, number: decimal }, quoted_match: /[;\t]/ });
 
-/** Numbers and estimates anywhere in a value, each with its path. */
+/** Collects every number and estimate nested in `value`, each with its path. */
 function figureRows(value: unknown, path: string): Cell[][] {
   if (typeof value === "number") return [[path, value, null, null, null]];
   if (typeof value !== "object" || value === null) return [];
@@ -38,14 +40,14 @@ function figureRows(value: unknown, path: string): Cell[][] {
   });
 }
 
-/** The ranges of a production forecast have no level of their own. */
+/** The level reported for the ranges of a production forecast, which do not carry one. */
 const FORECAST_LEVEL = 0.9;
 
 function isEstimate(value: object): value is Omit<Estimate, "level"> & { readonly level?: number } {
   return "mean" in value && "low" in value && "high" in value;
 }
 
-/** A text that a spreadsheet would take for a formula, made a text again; numbers stay. */
+/** Prefixes an apostrophe to text that a spreadsheet would evaluate as a formula. Numbers are unchanged. */
 function harmless(given: string): string {
   const text = printable(given);
   return /^[=+\-@＝＋－＠\t\r\n]/.test(text) && !isNumeric(text) ? `'${text}` : text;

@@ -6,10 +6,10 @@ import type { AgainstHistory, Fit } from "../results/fit.js";
 import type { Estimate } from "../results/result.js";
 import { columns, inSections, listed, paintOf, type Section, type Style, titled, wrapped } from "./format/layout.js";
 
-/** So many are told without --details. */
+/** How many months, services and distributions are shown without `--details`. */
 const BRIEF = { months: 12, services: 6, laws: 1 };
 
-/** The answer of `fit`. */
+/** Formats the output of `fit`. */
 export function fitText(fit: Fit, style: Style, isDetailed: boolean): string {
   const most = isDetailed ? { months: fit.months.length, services: fit.services.length, laws: 3 } : BRIEF;
   return inSections<Fit>(
@@ -102,7 +102,7 @@ function lawRows(name: string, { laws, ended }: Fit["life"], most: number): stri
   });
 }
 
-/** What `--history` adds below the answer of `run`. */
+/** Formats the section that `--history` adds to the output of `run`: the model compared with the recorded outages. */
 export function againstText(history: AgainstHistory, style: Style): string {
   const { files, model, had, leftOut, rest, notes } = history;
   const told = (text: string) => wrapped(`  ${text}`, style.width, 4);
@@ -132,10 +132,13 @@ export function againstText(history: AgainstHistory, style: Style): string {
   return `\n${lines.join("\n")}\n`;
 }
 
-/** A record with less weight than this, about ten days, hardly moves the presets. */
+/** An outage record with less weight than this (about ten days of data) barely changes the presets. */
 const MIN_RECORD_WEIGHT = 0.05;
 
-/** Puts the record beside what it and the environment forecast, and offers the lines that update the environment. */
+/**
+ * Formats the recorded downtime next to the forecasts from the record and from the environment, and suggests scenario
+ * lines that update the environment.
+ */
 function formatOutlook(
   { had, forecast, production, updatedEnvironment: update }: AgainstHistory,
   style: Style,
@@ -176,7 +179,10 @@ function verdictText({ verdict, chance }: NonNullable<AgainstHistory["rest"]>): 
   return `you did ${verdict} than chance explains (${often})`;
 }
 
-/** An availability with so many digits of what it lacks: 99.9543. */
+/**
+ * Formats an availability as a percentage, without the sign, keeping `digits` significant digits of the unavailability:
+ * "99.9543".
+ */
 export function percent(share: number, digits = 3): string {
   if (share >= 1) return "100";
   return (100 * share).toFixed(Math.min(10, Math.max(0, digits - 3 - powerOf(1 - share))));
@@ -186,7 +192,7 @@ const roughly = (count: number): string => String(count < 100 ? Number(count.toP
 
 const toTheMinute = (moment: string): string => moment.slice(0, 16).replace("T", " ");
 
-/** When, and of what. */
+/** Describes the period that an outage history covers, what it is a history of, and its service hours. */
 export function periodText(history: Pick<Fit, "period" | "of" | "serviceHours" | "timeZone">): string {
   const { period, of, serviceHours, timeZone } = history;
   const span = `${toTheMinute(period.since)} to ${toTheMinute(period.until)}${timeZone ? " UTC" : ""}`;

@@ -9,10 +9,11 @@ import { columns, paintOf, type Style } from "./format/layout.js";
 const USUAL = [0.99, 0.999, 0.9999, 0.99999, 0.999999];
 
 /**
- * The table 99 % … 99.9999 % in time a year (of 8 766 h), month (a twelfth of it) and day, or one given availability.
- * @param availability share of time up in [0, 1]: only this row.
- * @param downtimeCost adds money a year and a month.
- * @throws RangeError when the availability is outside [0, 1].
+ * Builds the table of downtime per year (8,766 hours), month (a twelfth of a year) and day for the availabilities 99%
+ * to 99.9999%.
+ * @param availability the fraction of uptime, in [0, 1]; if given, the table has only this row.
+ * @param downtimeCost if given, adds the cost of downtime per year and per month.
+ * @throws RangeError if the availability is outside [0, 1].
  */
 export function ninesTable(availability?: number, downtimeCost?: MoneyRate): NinesTable {
   const shares = availability === undefined ? USUAL : [availability];
@@ -33,12 +34,15 @@ function rowOf(availability: number, cost: MoneyRate | undefined): NinesRow {
   };
 }
 
-/** 1 − 0.99999 is 0.00001 and rounding: ten digits are more than anyone writes. */
+/**
+ * Rounds to ten significant digits, more than anyone writes, to remove the floating-point error in values like 1 −
+ * 0.99999.
+ */
 function withoutNoise(x: number): number {
   return Number(x.toPrecision(10));
 }
 
-/** The answer of `nines` for a person. */
+/** Formats the output of `nines`. */
 export function ninesText({ rows, currency }: NinesTable, style: Style): string {
   const head = [
     "availability",

@@ -7,18 +7,19 @@ import type { Place } from "../results/sweep.js";
 import { ALLOWED_MISSES } from "../study/slo/estimateSlo.js";
 import { formatProbability, formatTarget, selectDeciding } from "./sloFormat.js";
 
-/** One point of a sweep. */
+/** The SLO result at one point of a sweep. */
 interface Point {
   readonly at: Place;
   readonly slo: SloResult;
 }
 
-/** With more combinations of the other varied values, the table says it better. */
+/** With more combinations of the other varied parameters than this, the table is clearer than sentences. */
 const MAX_SENTENCES = 6;
 
 /**
- * Says how often a team may deploy and still keep its SLO in 95% of windows: one sentence for each combination of the other varied
- * values. Returns none unless `changes.deploys` is varied and there is a target.
+ * Describes how often a team can deploy and still meet its SLO in 95% of windows, with one sentence for each
+ * combination of the other varied parameters. Returns no sentences unless `changes.deploys` is varied and there is a
+ * target.
  */
 export function describeReleasePace(varied: readonly string[], points: readonly Point[]): string[] {
   const name = varied.find((one) => [alike("changes.deploys"), "deploys"].includes(alike(one)));

@@ -4,8 +4,9 @@ import { jsonText } from "../results/json.js";
 import type { Scenario } from "../scenario/scenario.js";
 
 /**
- * A scenario as it is understood, with every default filled in: laws in words, other times in seconds, shares of one.
- * It is for reading and for other programs; it is not a scenario file.
+ * Formats a resolved scenario as JSON, with every default filled in. Distributions are described in words, other times
+ * are in seconds and proportions are fractions. The output is for people and other programs; it is not a valid scenario
+ * file.
  */
 export function scenarioJson(scenario: Scenario, understood: string): string {
   return jsonText(

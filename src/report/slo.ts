@@ -14,10 +14,10 @@ import { type Part, type Report, table } from "./html/report.js";
 import { describeReleasePace } from "./releasePace.js";
 import { formatProbability, formatPromisable, formatTarget, selectDeciding } from "./sloFormat.js";
 
-/** Any result that may have an SLO. */
+/** Any result that can include an SLO. */
 type Answer = Pick<Result, "slo" | "objectives"> | Comparison | Sweep;
 
-/** What is shown about an SLO, in the terminal and in reports alike. */
+/** The content of an SLO section, shared by terminal output and reports. */
 interface Summary {
   readonly title: string;
   readonly conclusions: readonly string[];
@@ -26,7 +26,7 @@ interface Summary {
   readonly notes: readonly string[];
 }
 
-/** Extends the text of a result, comparison or sweep by the section on its SLO, if it has one. */
+/** Wraps the text formatter of a result, comparison or sweep so that it appends an SLO section if there is an SLO. */
 export const withSloText =
   <One extends Answer>(format: (answer: One, style: Style) => string) =>
   (answer: One, style: Style): string => {
@@ -44,7 +44,7 @@ export const withSloText =
     return `${format(answer, style)}\n${lines.join("\n")}\n`;
   };
 
-/** Extends a report in the same way. */
+/** Wraps the report builder of a result, comparison or sweep so that it adds an SLO section if there is an SLO. */
 export const withSloReport =
   <One extends Answer>(build: (answer: One) => Report) =>
   (answer: One): Report => {
@@ -114,7 +114,7 @@ function summarizeOne(slo: SloResult): Summary {
   };
 }
 
-/** Answers the question in one sentence, by the same 95% rule as the promisable target. */
+/** States in one sentence whether the SLO is safe to promise, by the same 95% rule as the promisable target. */
 function conclude(slo: SloResult): string | undefined {
   const miss = selectDeciding(slo).intervals.missProbability;
   if (!miss) return undefined;
@@ -178,7 +178,7 @@ function summarizeMany(all: readonly LabeledSlo[], header: readonly string[], co
 
 const CSV_FIGURES = ["missProbability", "promisable", "longOutageProbability"] as const;
 
-/** The CSV columns of a sweep for its SLO, named by their paths in the JSON; none without an SLO. */
+/** Lists the SLO columns of a sweep's CSV, named by their JSON paths. Returns none if there is no SLO. */
 export function listSloColumns({ points }: Sweep): (readonly [name: string, cell: (result: Result | null) => Cell])[] {
   const slos = points.flatMap(({ result }) => result?.slo ?? []);
   if (slos.length === 0) return [];

@@ -1,16 +1,22 @@
 import type { Estimate } from "../results/result.js";
 import type { SloFigures, SloResult } from "../results/slo.js";
 
-/** The figures to base a promise on: those in production, unless the model has an environment of its own. */
+/**
+ * Returns the SLO metrics that a promise should be based on: those of the production forecast, unless the model
+ * includes its own environment.
+ */
 export const selectDeciding = (slo: SloResult): SloFigures => slo.inProduction ?? slo;
 
-/** Formats a target with all the digits that it was given with: "99.95%". */
+/** Formats an SLO target with all the digits it was given with, such as "99.95%". */
 export const formatTarget = (target: number): string => `${Number((100 * target).toPrecision(14))}%`;
 
-/** Probabilities below one in a million are all the same to a reader. */
+/** Probabilities below one in a million are not distinguished in the output. */
 const TINY = 1e-6;
 
-/** Formats a probability with two digits of its distance from 0 or 1. What was never seen is given by its upper bound. */
+/**
+ * Formats a probability with two significant digits of its distance from 0 or 1. An event that was never observed is
+ * shown by its upper confidence bound.
+ */
 export function formatProbability({ mean, low, high }: Estimate): string {
   const round = (share: number) => (100 * share).toPrecision(2);
   if (high === 0) return "0%";
@@ -21,7 +27,10 @@ export function formatProbability({ mean, low, high }: Estimate): string {
   return low >= 0.999 ? ">99.9%" : ">99%";
 }
 
-/** Formats a promisable target with two digits of its distance from 100%, rounded down so that it still holds. */
+/**
+ * Formats a promisable SLO target with two significant digits of its distance from 100%, rounded down so that it still
+ * holds.
+ */
 export function formatPromisable(availability: number): string {
   if (availability === 1) return "100%";
   const exponent = Number((100 * (1 - availability)).toExponential(6).split("e")[1]);

@@ -26,19 +26,22 @@ import { lastsRow, told } from "./run/briefText.js";
 import { costWithOutages } from "./run/costText.js";
 import { briefVerdicts, rtoRows, warningsText } from "./run/verdictText.js";
 
-/** Lines for services at most. */
+/** The maximum number of lines for services in the summary. */
 const SERVICES = 8;
-/** Lines of head, headings, gaps and foot. */
+/** The number of lines taken by the header, headings, blank lines and footer. */
 const FRAME = 8;
-/** Figures of which each has a row of its own end to end. */
+/** The metrics that already have their own row in the end-to-end section. */
 const HEADLINES = ["availability", "nines", "downtimePerYear", "downtimePerMonth", "outagesPerYear"];
 
-/** The answer about a stack in what a person reads in ten seconds: end to end first, then the services that cost users most. */
+/**
+ * Formats the one-screen summary of a stack result: end-to-end metrics first, then the services that cause users the
+ * most downtime.
+ */
 export const briefStack = inBrief<StackResult>((result, paint, width) => {
   const most = Object.entries(result.services).sort(([, a], [, b]) => b.wouldSave - a.wouldSave);
   const judged = [...briefVerdicts(result.objectives, paint, width), ...formatRisks(result, paint, width, 1)];
   const summary = formatSummary(result, paint, width);
-  // The first lines of a forecast give the downtime already.
+  // The first lines of a forecast already show the downtime.
   const figures = endToEndRows(result).filter(([name]) => !result.forecast || name !== nameOf("downtimePerYear"));
   const whole = [
     ...(summary.length > 0 ? [...summary, ""] : []),
@@ -48,7 +51,7 @@ export const briefStack = inBrief<StackResult>((result, paint, width) => {
     ...told([...figures, ...briefCost(result.cost)], width),
     ...shortened(singleLines(result, width), 3, width),
   ];
-  // Beside a forecast, blank lines give way to services.
+  // With a forecast, blank lines are dropped to make room for services.
   const taken = result.forecast ? whole.filter((line) => line !== "").length - 2 : whole.length;
   const room = Math.min(SERVICES, linesAt(width) - FRAME - taken - Math.min(1, listWarnings(result).length));
   const rest = most.length > room ? most.splice(Math.max(1, room - 1)).length : 0;
@@ -63,7 +66,7 @@ export const briefStack = inBrief<StackResult>((result, paint, width) => {
   return { head: headOf(result, paint, width), ...selectWarnings(result), body };
 }, "every service, assumption and note");
 
-/** The same with everything that there is to say. */
+/** Formats the detailed output for a stack result, with every service, assumption and note. */
 export const stackText = inSections<StackResult>(
   (result, paint, width) => [...headOf(result, paint, width), ...warningsText(result, paint, width)],
   formatSummary,
@@ -93,35 +96,37 @@ function headOf({ scenario, understood }: StackResult, paint: Paint, width: numb
   return [cut(scenario, width), paint.bold(cut(understood, width))];
 }
 
-/** What users see: availability, downtime, outages, and what others leave at best. */
+/**
+ * Builds the rows for what users experience: availability, downtime, outages, and the ceiling set by external services.
+ */
 function endToEndRows(result: StackResult): string[][] {
   const { unavailability, meanOutage, ceiling } = result;
   return [
     ["end to end", availability(unavailability)],
     ...figureRows(["downtimePerYear", "outagesPerYear"], [result]).filter(([name]) => name !== ""),
     ...lastsRow(result, meanOutage),
-    // What no replica of one's own changes.
+    // The ceiling that no redundancy in one's own services can raise.
     ...(ceiling === null || ceiling === 1
       ? []
       : [["at best", `${formatShare(ceiling)}, if nothing of yours ever failed`]]),
   ];
 }
 
-/** Every other figure. */
+/** Builds the rows for all metrics other than the headline ones. */
 const otherRows = (result: StackResult): string[][] =>
   figureRows(
     KEYS.filter((key) => !HEADLINES.includes(key)),
     [result],
   );
 
-/** What it costs a year. */
+/** Builds the rows for a stack's annual costs. */
 const stackCostRows = ({ infrastructure, outage, credits, currency }: StackResult["cost"]): string[][] => [
   ["costs a year", sum(infrastructure, currency)],
   ...(outage?.mean ? [["outages cost", sum(outage.mean, currency)]] : []),
   ...(credits ? [["paid back to customers", money(credits, currency)]] : []),
 ];
 
-/** The same in one row, where outages have a price. */
+/** Builds one row with the total annual cost, or none if outages have no price. */
 function briefCost(cost: StackResult["cost"]): string[][] {
   const { infrastructure, outage, credits } = cost;
   const lost = outage && credits ? added(outage, credits) : (outage ?? credits);
@@ -133,13 +138,19 @@ function singleLines({ singlePoints }: StackResult, width: number): string[] {
   return wrapped(`  single points of failure: ${named}`, width, 4);
 }
 
-/** A service with what takes it down, or a site with the services that it takes at once. */
+/**
+ * Describes a single point of failure: a service with the faults that bring it down, or a site with the services that
+ * fail with it.
+ */
 function singlePoint(one: SinglePoint): string {
   if ("site" in one) return `${one.site} (takes ${one.services.join(", ")})`;
   return one.faults.length === 0 ? one.service : `${one.service} (${one.faults.join(", ")})`;
 }
 
-/** Down a year: by itself, with all it depends on, and what of it users feel. */
+/**
+ * Builds a table of each service's annual downtime: on its own, with its dependencies, and how much of it reaches
+ * users.
+ */
 function serviceRows(services: readonly (readonly [string, ServiceResult])[]): string[][] {
   return sideBySide(
     services,
@@ -179,7 +190,7 @@ function madeBy({ method, simulatedYears, seed }: StackResult): string {
   return `${HOW[method]}${simulatedYears > 0 ? `; ${yearsSeen(simulatedYears)} years seen, seed ${seed}` : ""}`;
 }
 
-/** The report of `run` and `solve` about services that depend on one another. */
+/** Builds the report document of `run` and `solve` for a stack of dependent services. */
 export function stackReport(result: StackResult): Report {
   const { scenario, understood, objectives, rto, singlePoints, services, cost } = result;
   return {

@@ -24,7 +24,10 @@ import { meanCost, wholeCost } from "./run/costText.js";
 import { warningsText } from "./run/verdictText.js";
 import { listSloColumns } from "./slo.js";
 
-/** What a row has of each place, beside its values. Units as in `--json`: seconds, per year, shares of one, money. */
+/**
+ * The metrics that the CSV has for each sweep point. Units are those of `--json`: seconds, rates per year, fractions
+ * and money.
+ */
 const FIGURES: Readonly<Record<string, (result: Result) => Estimate | null>> = {
   unavailability: ({ perService }) => perService.unavailability,
   downtimePerYear: ({ perService }) => perService.downtimePerYear,
@@ -33,7 +36,10 @@ const FIGURES: Readonly<Record<string, (result: Result) => Estimate | null>> = {
   outageCost: ({ cost }) => cost.outage,
 };
 
-/** One row a place: what is varied, the design, and each figure of one service with its interval; empty where nothing can be. */
+/**
+ * Formats a sweep as CSV, with one row per point: the varied values, the design, and each per-service metric with its
+ * confidence interval. Infeasible points have empty cells.
+ */
 export function sweepCsv({ vary, points }: Sweep): string {
   const sloColumns = listSloColumns({ vary, points });
   const names = Object.keys(FIGURES);
@@ -65,7 +71,10 @@ const columnsOf = (name: string): string[] => [name, `${name}.low`, `${name}.hig
 const cellsOf = (estimate: Omit<Estimate, "level"> | null): Cell[] =>
   estimate ? [estimate.mean, estimate.low, estimate.high] : [null, null, null];
 
-/** A sweep for people: the cheapest that will do, or the ends of the downtime; then a row a place, per service. */
+/**
+ * Formats a sweep for the terminal: the cheapest point that meets the objectives, or else the range of downtime,
+ * followed by one row of per-service metrics for each point.
+ */
 export function sweepText(sweep: Sweep, style: Style): string {
   return inSections<Row[]>(
     (rows, paint, width) => [
@@ -81,11 +90,11 @@ export function sweepText(sweep: Sweep, style: Style): string {
   )(rowsOf(sweep), style);
 }
 
-/** Places where no such cluster can be, and why. */
+/** Lists the sweep points that do not describe a valid cluster, each with the reason. */
 const impossibleIn = ({ points }: Sweep): string[] =>
   points.flatMap(({ at, why }) => (why === null ? [] : [`${placeText(at)}: ${why}`]));
 
-/** The cheapest that will do, or the ends of the downtime. */
+/** Names the cheapest point that meets the objectives, or else the points with the lowest and highest downtime. */
 function headline(rows: readonly Row[]): string {
   const met = rows.filter((row) => verdictOf(row) === "met");
   const [cheapest] = met.sort((a, b) => meanCost(a.cost) - meanCost(b.cost));
@@ -103,7 +112,10 @@ function headline(rows: readonly Row[]): string {
 
 const isJudged = ({ objectives }: Row): boolean => objectives.length > 0;
 
-/** Where one quantity is varied and the downtime falls and rises again: its bottom, and what cannot be told from that. */
+/**
+ * If one parameter is varied and the downtime falls and then rises again, describes the minimum and the points that do
+ * not differ significantly from it.
+ */
 function valleyTexts({ vary }: Sweep, rows: readonly Row[]): string[] {
   if (vary.length !== 1 || rows.length < 3) return [];
   const valueAt = ({ at }: Row) => at[vary[0]!.name]!;
@@ -115,19 +127,19 @@ function valleyTexts({ vary }: Sweep, rows: readonly Row[]): string[] {
   return [`Too little costs downtime, and so does too much: the bottom of the valley is at ${best.name}${doubt}.`];
 }
 
-/** A time or a number as it was written; NaN for anything else. */
+/** Parses a varied value as a duration or a number. Returns NaN for anything else. */
 function sizeOf(value: string): number {
   const time = parseDuration(value);
   return "value" in time ? time.value : Number(value);
 }
 
-/** Warnings that hold wherever one looks. */
+/** Lists the warnings that apply to every point of the sweep. */
 const everywhere = (rows: readonly Row[]): Result["warnings"] =>
   warningsOf(rows.map((row) => ({ ...row, warnings: listWarnings(row) }))).filter(
     ({ of }) => of.length === rows.length,
   );
 
-/** A row a place, under what its columns are. */
+/** Builds a table with a header and one row per sweep point. */
 const placeRows = ({ vary }: Sweep, rows: readonly Row[]): string[][] =>
   sideBySide(
     rows,
@@ -144,13 +156,13 @@ const placeRows = ({ vary }: Sweep, rows: readonly Row[]): string[][] =>
 const formatVerdict = (row: Row): string =>
   verdictOf(row) === "met" && listRiskNames(row).length > 0 ? "met, at risk" : verdictOf(row);
 
-/** Without its interval, of which one a row is enough. */
+/** Formats an estimate without its confidence interval; one interval per row is enough. */
 const brief = ({ mean, low, high }: Estimate): string =>
   mean === null ? (low > 0 ? `over ${short(low)}` : `under ${short(high)}`) : short(mean);
 
 const short = (value: number): string => (Number.isFinite(value) ? String(Number(value.toPrecision(3))) : "any");
 
-/** The report of `sweep`. */
+/** Builds the report document for `sweep`. */
 export function sweepReport(sweep: Sweep): Report {
   const rows = rowsOf(sweep);
   const asked = ofAny(rows, ({ objectives }) => objectives.map((one) => `${one.name} ${one.asked}`));
@@ -172,7 +184,7 @@ export function sweepReport(sweep: Sweep): Report {
         ...list("Not possible:", impossibleIn(sweep)),
       ],
       ...grounds(
-        // Notes differ from place to place: --json has them.
+        // Notes differ between points, so they appear only in `--json`.
         rows.map(({ assumptions, notModelled, forecast }) => ({ assumptions, notModelled, forecast, notes: [] })),
         "All combinations met the same failures, so that neighbours differ by what is varied more surely than each is known by itself.",
       ),

@@ -1,15 +1,20 @@
 import type { ExperimentResult } from "../results/drill.js";
 
-/** Seconds on the screen from one event to the next: at least, at most, and before the first. */
+/**
+ * The minimum playback time between two events, in seconds. `MAX_GAP` is the maximum, and `LEAD_IN` the maximum before
+ * the first event.
+ */
 const SHORTEST = 0.4;
 const LONGEST = 2.5;
 const OPENING = 0.7;
-/** Seconds shown after the last event. */
+/** The number of seconds shown after the last event. */
 const AFTERMATH = 2;
 
-/** Time as it is played and drawn: seconds take about seconds, and a long wait takes no longer than a short one. */
+/**
+ * Maps simulated time to playback time. Gaps of a few seconds play in about real time, and long waits are compressed.
+ */
 export class Axis {
-  /** The moments at which something happens, between start and end; and for each the seconds of playing until it. */
+  /** The simulated times of the start, the events and the end. `positions` holds the playback time of each. */
   readonly moments: readonly number[];
   private readonly places: number[] = [0];
   readonly end: number;
@@ -35,7 +40,7 @@ export class Axis {
     return carried(place, this.places, this.moments);
   }
 
-  /** The stretches over which time jumps. */
+  /** Lists the intervals that playback compresses so much that time appears to jump. */
   jumps(): { from: number; to: number }[] {
     return this.moments
       .slice(1)
@@ -44,13 +49,13 @@ export class Axis {
   }
 }
 
-/** From one rising scale to another, straight between their marks and no further than their ends. */
+/** Interpolates linearly from one increasing scale to another, clamping at the ends. */
 function carried(value: number, from: readonly number[], to: readonly number[]): number {
   const i = from.findLastIndex((mark) => mark <= value);
   if (i < 0 || i === from.length - 1) return to[Math.max(0, i)];
   return to[i] + ((value - from[i]) / (from[i + 1] - from[i])) * (to[i + 1] - to[i]);
 }
 
-/** The span that a moment lies in; the last one goes on. */
+/** Finds the span that contains `moment`. The last span extends indefinitely. */
 export const spanAt = <Span extends { readonly from: number }>(spans: readonly Span[], moment: number): Span =>
   spans.findLast(({ from }) => from <= moment) ?? spans[0];

@@ -1,4 +1,4 @@
-/** A fault as `experiment.faults` of a scenario has it. */
+/** A fault in the form of a scenario's `experiment.faults`. */
 export interface Fault {
   readonly at: string;
   readonly kind: string;
@@ -6,44 +6,47 @@ export interface Fault {
   readonly for?: string;
 }
 
-/** What is on the stage. */
+/** What the page plays: a scenario, the faults to inject and, for a stack, the service. */
 export interface Setting {
-  /** Its text, the seed included. */
+  /** The scenario's text, including the seed. */
   readonly scenario: string;
-  /** Unless told those of the scenario, or the loss of a server. */
+  /** The faults to inject. Default: those of the scenario, or else the loss of a server. */
   readonly faults?: readonly Fault[] | undefined;
   /** The service of a stack that is played. */
   readonly service?: string | undefined;
 }
 
-/** All that a link carries. */
+/** All the page state that a share link carries. */
 export interface Sent {
   readonly setting: Setting;
-  /** The future that was left by the last change. */
+  /** The setup before the last change, which is shown for comparison. */
   readonly before?: Setting | undefined;
-  /** Seconds; left out, the page plays from the start. */
+  /** The playback time in seconds. If omitted, the page plays from the start. */
   readonly moment?: number;
-  /** Scenarios kept to be compared. */
+  /** The scenarios kept for comparison. */
   readonly kept?: readonly string[];
-  /** To the questions of a plan, by their fields. */
+  /** The answers to the planner's questions, by field path. */
   readonly answers?: Readonly<Record<string, string>>;
 }
 
-/** When `Sent` changes so that old links would not fit, add the step from the last version to the new one. */
+/** When `ShareLinkState` changes incompatibly, add a migration from the previous version here. */
 const MIGRATIONS: readonly ((old: unknown) => unknown)[] = [];
 const VERSION = MIGRATIONS.length + 1;
 
 const through = (bytes: BlobPart, stream: CompressionStream | DecompressionStream): Response =>
   new Response(new Blob([bytes]).stream().pipeThrough(stream));
 
-/** The part of a link from its `#` on. */
+/** Encodes the page state as a URL fragment, including the `#`. */
 export async function hashOf(sent: Sent): Promise<string> {
   const packed = new Uint8Array(await through(JSON.stringify(sent), new CompressionStream("deflate")).arrayBuffer());
   const letters = btoa(Array.from(packed, (byte) => String.fromCharCode(byte)).join(""));
   return `#v${VERSION}.${letters.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "")}`;
 }
 
-/** @throws Error that tells the reader why the link does not open. */
+/**
+ * Decodes the page state from a URL fragment.
+ * @throws Error with a message for the user on why the link does not open.
+ */
 export async function sentIn(hash: string): Promise<Sent> {
   const [, version, letters = ""] = /^#v([1-9]\d*)\.([\w-]+)/.exec(hash) ?? [];
   if (Number(version) > VERSION) throw new Error("This link was made by a later hasim; open it in a page of that one.");
@@ -73,7 +76,7 @@ function limitSize(): TransformStream<Uint8Array, Uint8Array> {
   });
 }
 
-/** What the texts and faults say is checked by the reader of scenarios. */
+/** Checks only the shape of the data. The scenario parser validates the texts and faults. */
 function isSent(data: unknown): data is Sent {
   const { setting, before = setting, moment = 0, kept = [], answers = {} } = Object(data);
   if (!Array.isArray(kept) || !Number.isFinite(moment) || answers === null) return false;

@@ -3,7 +3,7 @@ import type { Calls } from "./engine/worker.js";
 const source = JSON.parse(document.getElementById("engine")!.textContent);
 const ENGINE = URL.createObjectURL(new Blob([source], { type: "text/javascript" }));
 
-/** The engine in a worker, which answers in the order in which it is asked. */
+/** Runs the engine in a Web Worker, which responds to calls in order. */
 export class Thread {
   private worker: Worker | undefined;
   private waiting: { resolve(value: never): void; reject(error: Error): void }[] = [];
@@ -14,7 +14,9 @@ export class Thread {
     return new Promise((resolve, reject) => this.waiting.push({ resolve, reject }));
   }
 
-  /** What was asked is never answered. No message comes through the loops of a study, so its worker is ended. */
+  /**
+   * Cancels all pending calls, whose promises never settle. A busy worker receives no messages, so it is terminated.
+   */
   abandon(): void {
     if (this.waiting.length === 0) return;
     this.worker?.terminate();
@@ -23,7 +25,7 @@ export class Thread {
   }
 
   private started(): Worker {
-    // A classic worker: in a page from disk one that is a module hangs without an error.
+    // Use a classic worker: in a page opened from disk, a module worker hangs without an error.
     const worker = new Worker(ENGINE);
     worker.onmessage = ({ data }) => {
       if (worker !== this.worker) return;

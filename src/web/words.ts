@@ -3,7 +3,7 @@ import { said } from "../input/format/said.js";
 import { roughDuration } from "../input/units/duration.js";
 import type { Figures } from "./engine/figures.js";
 
-/** 7.7 s; from a minute on 1:07.7 and 2:01:07.7. */
+/** Formats a playback time as "7.7 s" or, from one minute on, as "1:07.7" or "2:01:07.7". */
 export function clock(moment: number): string {
   const tenths = Math.round(10 * moment);
   const seconds = ((tenths % 600) / 10).toFixed(1);
@@ -15,18 +15,18 @@ export function clock(moment: number): string {
 
 export const twoDigits = (value: number): number => Number(value.toPrecision(2));
 
-/** What one design has more or less of than another. */
+/** Describes how false failovers, downtime and cost differ between two designs. */
 export function difference(before: Figures, now: Figures): string {
   if (Boolean(before.forecast?.isModeled) !== Boolean(now.forecast?.isModeled))
     return `the figures now ${now.forecast?.isModeled ? "include" : "leave out"} the environment`;
   const [was, is] = [before.downtimePerYear, now.downtimePerYear];
   const down = was.mean === null || is.mean === null ? 0 : is.mean - was.mean;
   const overlap = was.low <= is.high && is.low <= was.high;
-  // Between rough figures not even the sign of a small difference is known.
+  // Between rough estimates, not even the sign of a small difference is known.
   const isEarly = overlap && !(before.printed && now.printed);
   const doubt = overlap ? " (the intervals overlap)" : "";
   const failovers = now.falseFailovers - before.falseFailovers;
-  // Designs that carry different numbers of services are compared per service, as their downtime is.
+  // Designs with different numbers of services are compared per service, as their downtime is.
   const isPerService = now.services !== before.services;
   const price = ({ cost, services }: Figures): number => cost.infrastructure / (isPerService ? services : 1);
   const money = price(now) - price(before);

@@ -8,7 +8,7 @@ import type { Aim, Step } from "./steps.js";
 
 export const fieldOf = ({ path, comment }: Step, text: string): Field => ({ path, value: typed(text.trim()), comment });
 
-/** A number, true and false as such, all else as text. */
+/** Converts whole numbers, "true" and "false" to their types, and leaves anything else as text. */
 function typed(text: string): unknown {
   if (text === "true" || text === "false") return text === "true";
   return /^\d+$/.test(text) ? Number(text) : text;
@@ -26,7 +26,10 @@ export function scenarioText(aim: Aim, fields: readonly Field[]): string {
   return commentedYaml(aim === "plan" && fields.length === 0 ? [{ path: ["needs"], value: {} }] : fields, heading);
 }
 
-/** What the reader of scenarios says of these fields: what is asked is checked by what will read it. */
+/**
+ * Validates the answers so far with the parser that will later read them. Returns the first problem as a message, or
+ * undefined.
+ */
 export function complaintOf(aim: Aim, fields: readonly Field[]): string | undefined {
   const read = readScenario(scenarioText(aim, fields), "", loadCatalogue());
   const asked = pathText(fields.at(-1)!.path);

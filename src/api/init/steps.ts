@@ -1,30 +1,30 @@
 import { ARCHITECTURES } from "../../architectures/registry.js";
 import type { PathPart } from "../../input/diagnostics/problem.js";
 
-/** What is known when a question comes up: answers by the path of their field, `needs.downtimeCost`. */
+/** The answers so far, keyed by field path, such as `needs.downtimeCost`. */
 type Answers = ReadonlyMap<string, string>;
 
-/** One of several answers. */
+/** One choice of a multiple-choice question in `hasim init`. */
 export interface Option {
   readonly value: string;
   readonly label: string;
 }
 
-/** A question about one field of the scenario. */
+/** A question of `hasim init` about one scenario field. */
 export interface Step {
   readonly path: readonly PathPart[];
   readonly question: string;
-  /** What stands beside the field in the file. */
+  /** The comment written next to the field in the scenario file. */
   readonly comment: string;
-  /** Choices, or a text that would do. */
+  /** The choices, or an example of a valid free-text answer. */
   readonly answer: readonly Option[] | string;
-  /** Only asked when this holds. */
+  /** The question is asked only if this returns true. */
   readonly when?: (answers: Answers) => boolean;
-  /** No way round it. */
+  /** The question cannot be skipped. */
   readonly needed?: true;
 }
 
-/** What can be asked, and the command that answers it. */
+/** The goals that `hasim init` offers. Each value is the command that will run the scenario. */
 export const AIMS = [
   { value: "plan", label: "What should I build?" },
   { value: "run", label: "How available is the design I have in mind?" },
@@ -34,7 +34,7 @@ export type Aim = (typeof AIMS)[number]["value"];
 
 const service = (field: string): readonly PathPart[] => ["needs", "services", 0, field];
 
-/** Asked of a plan and of a design alike, which keep them in different places. */
+/** A question shared by plans and designs, which store the answer under different paths. */
 const RTO = {
   question: "When something fails, how soon must it be back?",
   comment: "longest time to recover (RTO)",
@@ -62,7 +62,7 @@ const ENVIRONMENT: Step = {
 const KIND = "needs.services.0.kind";
 const MOST_SITES = "needs.sites.max";
 
-/** Where it may stand, and on what: only what matters after the answers before. */
+/** Questions about sites and platforms, each asked only if earlier answers make it relevant. */
 const CONSTRAINTS: readonly Step[] = [
   {
     path: ["needs", "sites", "max"],

@@ -55,7 +55,7 @@ export const builder = (yargs: Argv): Argv =>
     .option("sarif", text("Output:", "write them to this .sarif file, for code review pages"))
     .example("$0 check corosync.conf cib.xml --rto 30s", "what an expert would say of this cluster");
 
-/** Checks every file before it complains. */
+/** Checks all files before reporting any problem. */
 export async function handler(flags: Flags): Promise<number> {
   const save = fileToWrite(flags, "save", [".json"]);
   const sarifFile = fileToWrite(flags, "sarif", [".sarif", ".json"]);
@@ -88,7 +88,7 @@ export async function handler(flags: Flags): Promise<number> {
   return findings.some(({ severity }) => SEVERITIES.indexOf(severity) <= least) ? Exit.MISSED : Exit.DONE;
 }
 
-/** Each scenario by itself, and the files of other programs together. */
+/** Checks each scenario separately, and all config files together. */
 async function checked(flags: Flags): Promise<{ sound: string[]; problems: Problem[]; reviewed?: Review }> {
   const [sound, foreign, problems]: [string[], string[], Problem[]] = [[], [], []];
   for (const file of flags.scenarios as string[]) {
@@ -127,7 +127,10 @@ function rtoOf({ rto }: Flags): number | undefined {
   throw inputProblem("--rto", read.message, read.suggestion);
 }
 
-/** What `--save` or `--json` left in a file. @throws InputProblems */
+/**
+ * Reads a review that `--save` or `--json` wrote.
+ * @throws InputError
+ */
 function reviewIn(file: string): Review {
   const kept = readText(file);
   const saved = attempt(() => reviewSchema.parse(JSON.parse(kept).review));
@@ -135,7 +138,7 @@ function reviewIn(file: string): Review {
   throw inputProblem(file, "holds no findings that hasim check --save has kept");
 }
 
-/** What the file is, and what is wrong with it at first sight though it can be answered. */
+/** Describes a valid scenario, followed by the warnings that need no simulation. */
 function understood(file: string, isJson: boolean): string[] {
   const read = scenarioRead(file, file);
   if (isJson) printInputWarnings(read.scenario.inputWarnings);

@@ -42,7 +42,7 @@ export const asked = (flags: Flags) =>
     () => picturesAsked(flags),
   );
 
-/** Compares and says which differences are more than chance. */
+/** Compares the designs and reports which differences are statistically significant. */
 export async function handler(flags: Flags): Promise<number> {
   const [{ contenders, work }, ask, csv, pictures] = await asked(flags);
   const comparison = compare(contenders, ask, work);
@@ -58,10 +58,13 @@ export async function handler(flags: Flags): Promise<number> {
   return comparison.results.every(willDo) ? Exit.DONE : Exit.MISSED;
 }
 
-/** The scenarios that are named. */
+/** Lists the scenario files on the command line. */
 const filesOf = (flags: Flags): string[] => [...textsOf(flags.scenario), ...textsOf(flags.others)];
 
-/** What is compared, and for which work. @throws InputProblems */
+/**
+ * Reads the designs to compare and, if they are sized to match, their common workload.
+ * @throws InputError
+ */
 function fieldOf(flags: Flags): { contenders: readonly Question[]; work?: SameWork } {
   const overrides = overridesOf(flags);
   const files = filesOf(flags);
@@ -75,7 +78,7 @@ function fieldOf(flags: Flags): { contenders: readonly Question[]; work?: SameWo
   return field;
 }
 
-/** The nodes a file says; undefined where it says nothing, or there is none. */
+/** Returns the node count in a scenario file, or undefined if there is no file or no count. */
 function nodesIn(file: string | undefined): string | undefined {
   const written = file === undefined ? undefined : writtenNodes(file);
   return written === undefined ? undefined : String(written);

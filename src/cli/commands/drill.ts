@@ -60,7 +60,7 @@ export const builder = (yargs: Argv): Argv =>
       "a sentinel is killed with the master, and back after 90 s",
     );
 
-/** Plays a drill; 1 when a threshold does not hold. */
+/** Runs a drill. The exit code is 1 if a threshold fails. */
 export async function handler(flags: Flags): Promise<number> {
   const history = fileToWrite(flags, "history");
   if (history !== undefined) requireHistory(history);
@@ -104,7 +104,7 @@ function playedOnCluster(file: string, overrides: Overrides): ExperimentResult {
   return playExperiment(scenario, design, scenario.experiment!, undefined, progressLine("playings"));
 }
 
-/** One fault strikes a platform. */
+/** Injects a fault into a platform. */
 function playedOnPlatform(file: string | undefined, overrides: Overrides): DrillResult {
   const scenario = scenarioOf(file, overrides);
   if (!scenario.drill)
@@ -133,14 +133,17 @@ function scenarioOf(file: string | undefined, overrides: Overrides): Scenario {
   return read.scenario;
 }
 
-/** The platform of the file loses a host, or is cut off for as long as `--for` says, unless flags name others. */
+/**
+ * Returns the default drill for a scenario's own platform: a host loss, or a partition if `--for` is given.
+ * `--platform` and `--fault` take precedence.
+ */
 function impliedBy(file: string | undefined, flags: Flags): Overrides {
   const own = file === undefined || flags.platform !== undefined ? {} : drillOnItsPlatform(file);
   if (Object.keys(own).length === 0 || flags.fault !== undefined) return own;
   return { ...own, "drill.fault": flags.for === undefined ? "hostLoss" : "partition" };
 }
 
-/** Flags that stand for one field of a drill on a platform. */
+/** The scenario field that each flag of a platform drill sets. */
 const FIELDS: Readonly<Record<string, string>> = {
   platform: "drill.platform",
   for: "drill.for",
@@ -159,11 +162,14 @@ function platformOverrides(flags: Flags): Overrides {
   return { ...overrides, ...settingOverrides(flags.set, "drill.settings"), ...playOverrides(flags, "drill") };
 }
 
-/** One fault, or several, of which the last ones strike members: `kill:sentinel-3@10s+90s`, from 10 s on for 90 s. */
+/**
+ * Converts `--fault` values to overrides. Later faults can target members: `kill:sentinel-3@10s+90s` starts at 10 s and
+ * lasts 90 s.
+ */
 function faultOverrides(given: readonly string[]): Record<string, string> {
   const [only, ...more] = given;
   if (only === undefined) return {};
-  // A word is written with dashes on a command line: dcs-cut.
+  // Fault names use dashes on the command line: dcs-cut.
   if (more.length === 0 && !/[:@+]/.test(only)) return { "drill.fault": camelCase(only) };
   return { "drill.faults": JSON.stringify(given.map(faultIn)) };
 }
@@ -185,7 +191,7 @@ function faultIn(text: string): Record<string, string> {
   };
 }
 
-/** How often it is played and what must hold: the same of a platform and of a cluster. */
+/** Converts `--trials` and `--threshold` to overrides, for a platform drill or a cluster experiment. */
 function playOverrides(flags: Flags, block: "drill" | "experiment"): Overrides {
   const trials = textsOf(flags.trials).at(-1);
   const thresholds = textsOf(flags.threshold);

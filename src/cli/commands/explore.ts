@@ -21,7 +21,7 @@ export const about = "stack";
 export const describe = "write a page on which to play a failover, change the design and send the link";
 
 const USUAL = "hasim.html";
-/** Where the page holds what it opens with. */
+/** The tag in the page that holds its initial state. */
 const GIVEN = '<script type="application/json" id="given">';
 
 export const builder = (yargs: Argv): Argv =>
@@ -30,7 +30,7 @@ export const builder = (yargs: Argv): Argv =>
     .example("$0 explore", "a pair of servers to begin with")
     .example("$0 explore patroni.yml --out database.html", "your own cluster, in one file that needs no server");
 
-/** Writes the page and says where it is. */
+/** Writes the page and prints its URL. */
 export async function handler(flags: Flags): Promise<number> {
   const out = fileToWrite({ ...flags, out: flags.out ?? USUAL }, "out", [".html"])!;
   if (flags.out === undefined && isFile(out) && !readFileSync(out, "utf8").includes(GIVEN))
@@ -42,7 +42,7 @@ export async function handler(flags: Flags): Promise<number> {
     out,
     empty.replace(`${GIVEN}null`, () => GIVEN + given),
   );
-  // A page that is piped on is followed by nothing.
+  // Nothing may follow a page that is written to a pipe.
   if (out.endsWith(".html"))
     process.stdout.write(`The page is written; open it in a browser:\n\n  ${pathToFileURL(out)}\n`);
   return Exit.DONE;
@@ -50,7 +50,10 @@ export async function handler(flags: Flags): Promise<number> {
 
 const isFile = (path: string): boolean => statSync(path, { throwIfNoEntry: false })?.isFile() === true;
 
-/** What file and flags say, as one text; undefined where nothing is said. @throws InputProblems */
+/**
+ * Returns the scenario file and flags merged into one text, or undefined if there are neither.
+ * @throws InputError
+ */
 function scenarioText(file: string | undefined, overrides: Overrides): string | undefined {
   const isFlagged = Object.keys(overrides).length > 0;
   if (file !== undefined) {

@@ -18,7 +18,7 @@ import { Exit } from "../terminal/exit.js";
 export const command = "export [scenario]";
 export const describe = "write a scenario down for another program: a model for PRISM, its list of states, or JSON";
 
-/** What can be written, and how the file it goes to ends. */
+/** The export formats and the file extensions of each. */
 const ENDINGS: Readonly<Record<string, readonly string[]>> = {
   prism: [".sm", ".prism"],
   "prism-explicit": [".tra", ""],
@@ -54,7 +54,10 @@ export async function handler(flags: Flags): Promise<number> {
   return Exit.DONE;
 }
 
-/** Where it goes; what is written beside it must not be in anybody's way either. @throws InputProblems */
+/**
+ * Returns the output path, after checking that the files written next to it can be written too.
+ * @throws InputError
+ */
 function outOf(to: string, flags: Flags): string | undefined {
   const { out } = flags;
   const beside = (ending: string) => fileToWrite({ ...flags, out: `${stemOf(to, String(out))}${ending}` }, "out");
@@ -64,7 +67,7 @@ function outOf(to: string, flags: Flags): string | undefined {
   return out as string | undefined;
 }
 
-/** How the names of all files begin that are written together. */
+/** Returns the common prefix of the files that are written together. */
 const stemOf = (to: string, out: string): string => out.replace(to === "prism" ? /\.\w+$/ : /\.tra$/, "");
 
 function print(text: string, out: string | undefined): void {
@@ -72,7 +75,7 @@ function print(text: string, out: string | undefined): void {
   else writeWhole(out, text);
 }
 
-/** The model, and beside it its properties; printed, the properties follow as comments. */
+/** Writes the PRISM model and its properties file. On standard output, the properties follow as comments. */
 function exportModel({ scenario, design }: Question, out: string | undefined): void {
   const { title, horizon } = scenario;
   const text = isClusterModel(design.model)

@@ -6,7 +6,7 @@ export const describe = "serve run, compare, plan, drill, check and import to an
 
 export const builder = (yargs: Argv): Argv => yargs;
 
-/** The program lives on until its input ends. */
+/** Starts the MCP server. The process keeps running until its input ends. */
 export async function handler(): Promise<number> {
   const { serve } = await import("../mcp/server.js");
   if (process.stdin.isTTY)

@@ -33,7 +33,7 @@ export const builder = (yargs: Argv): Argv =>
     })
     .example("$0 merge part-*.json --csv sweep.csv", "the table of a sweep");
 
-/** Obeys the command of the parts once more, which finds its blocks done. */
+/** Runs the shards' command again, with their blocks already in the result store. */
 export async function handler(flags: Flags): Promise<number> {
   const named = textsOf(flags.files);
   const { parts, files } = partsIn(named);
@@ -45,10 +45,10 @@ export async function handler(flags: Flags): Promise<number> {
   const message = `is no flag of ${question.command}, which these are parts of; leave it out`;
   if (unknown.length > 0) throw new InputProblems(unknown.map((flag) => ({ file: `--${flag}`, path: "", message })));
   if (scenario) standFor(scenario.name, scenario.text);
-  // A report names the one call that gives the same.
+  // A report names the single command that gives the same result.
   const said = ["merge", ...named, ...words.filter((word) => word === "--json" || word === "--details")];
   answering([...words, ...wordsOfCall().filter((word) => !said.includes(word === "-" ? STDIN : word))]);
-  // A part says what is asked, never which files are read or written.
+  // A shard file may specify the query, but never which files are read or written.
   const asked = askedBy(Object.fromEntries(known.map((flag) => [flag, question.flags[flag]])));
   const all = { ...asked, ...printed, ...flags, files, scenario: scenario?.name };
   for (const lines of understood)
@@ -58,7 +58,10 @@ export async function handler(flags: Flags): Promise<number> {
   return pooled(flags, { run: () => merged.handler(all), store: storeOf(current) });
 }
 
-/** The notice that shards of an earlier release are computed again, since this release may have corrected their results. */
+/**
+ * Returns the notice that shards from an earlier release are computed again, since this release may have corrected
+ * their results.
+ */
 function describeOutdated(parts: readonly Part[]): string {
   const outdated = parts.filter((part) => part.build !== build());
   const builds = [...new Set(outdated.map((part) => part.build))].join(", ");

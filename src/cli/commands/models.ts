@@ -28,7 +28,7 @@ interface Rule {
   readonly why: string;
   readonly source: string;
 }
-/** A preset, and for a setting of a platform what its software makes of values that do not fit. */
+/** A preset and, for a platform setting, the rules for how the platform treats invalid values. */
 type Listed = Preset & { readonly rules?: readonly Rule[] };
 
 function rulesAbout(id: string): { rules?: Rule[] } {

@@ -37,7 +37,7 @@ export const about = "stack";
 export const isLong = true;
 export const describe = "simulate one architecture: availability, downtime and why, recovery times, cost";
 
-/** Of a cluster; of a stack the services and some of these. */
+/** The names of the charts of `run`. A stack has "services" and some of the others. */
 export const CHARTS = [
   "causes",
   "outages",
@@ -55,14 +55,17 @@ export const builder = (yargs: Argv): Argv => withShardFlags(withRunFlags(yargs)
 export const withRunFlags = (yargs: Argv): Argv =>
   withOutputFlags(withHistoryBeside(withAskFlags(withSloFlags(withScenarioFlags(yargs)))), CHARTS);
 
-/** The share of a time limit that goes into figures; in the rest is looked at what presets leave open, or for single points of failure. */
+/**
+ * The share of a time limit spent on the main result. The rest goes to analyzing input uncertainty or finding single
+ * points of failure.
+ */
 const FOR_THE_ANSWER = 0.75;
 
 const UNCOUNTED = "shards cannot see together when it is precise enough; say how many --replications";
 const OF_A_STACK = "what a stack simulates depends on what it has found so far; use --queue instead";
 
 export function asked(flags: Record<string, unknown>) {
-  // A drill writes its --history; here it is among the files that are read.
+  // `drill` writes its `--history` file, but here it is one of the inputs.
   const named = { ...flags, history: undefined, others: flags.history };
   return eachAwaited(
     () => stackOrCluster(flags.scenario as string | undefined, overridesOf(flags)),
@@ -76,7 +79,7 @@ export function asked(flags: Record<string, unknown>) {
   );
 }
 
-/** Answers one question, about a cluster or a stack, and says whether its objectives are met. */
+/** Evaluates a cluster or a stack. The exit code says whether its objectives are met. */
 export async function handler(flags: Record<string, unknown>): Promise<number> {
   const [question, ask, csv, pictures, withHistory] = await asked(flags);
   const file = flags.scenario as string | undefined;
@@ -107,14 +110,14 @@ const andHistory =
   (answer: Answer, style: Style): string =>
     inWords(answer, style) + (answer.history ? againstText(answer.history, style) : "");
 
-/** The answer about one cluster, and what presets leave open of it. */
+/** Evaluates one cluster, including the uncertainty due to its presets. */
 function answerCluster(varied: Varied, ask: Ask): Result {
   const question = varied.asked;
   const found = answer(question.scenario, question.design, withPart(ask, FOR_THE_ANSWER));
-  // A shard comes this far where there was too little for a block.
+  // A shard gets this far only if there was too little work for a block.
   pool.divide?.([]);
   return { ...addSlo(found, question, withPart(ask, FOR_THE_ANSWER)), ...inputUncertainty(varied, found, ask) };
 }
 
-/** 1 when an objective is missed or undecided. */
+/** Returns exit code 1 if an objective is missed or inconclusive, otherwise 0. */
 export const exitOf = (answer: Pick<Result, "objectives">): number => (willDo(answer) ? Exit.DONE : Exit.MISSED);

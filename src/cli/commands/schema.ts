@@ -21,7 +21,7 @@ import { Exit } from "../terminal/exit.js";
 export const command = "schema [of]";
 export const describe = "print the JSON Schema of scenarios, or of what --json prints";
 
-/** What `--json` prints, by the name of its schema. */
+/** The schemas of `--json` output, by name. */
 const SCHEMAS = {
   result: resultSchema,
   stack: stackSchema,

@@ -8,5 +8,5 @@ export const describe = "exact figures from the Markov chain of the same handler
 
 export const builder = (yargs: Argv): Argv => run.withRunFlags(yargs).default("method", "exact");
 
-/** `run --method exact` under its own name. */
+/** Runs `run --method exact`. */
 export const handler = (flags: Record<string, unknown>): Promise<number> => run.handler({ ...flags, method: "exact" });

@@ -23,7 +23,7 @@ export const builder = (yargs: Argv): Argv =>
     .example("$0 trace --arch n+1 --nodes 6 --outage longest", "the longest of the first thousand years or so")
     .example("$0 trace drill.yaml --seed b", "an experiment, as another seed has it");
 
-/** Tells the experiment of a scenario, or else an outage of a run. */
+/** Prints the trace of a scenario's experiment or, if it has none, of one simulated outage. */
 export async function handler(flags: Flags): Promise<number> {
   process.stdout.write(told(flags, traced(flags), jsonText, traceText));
   return Exit.DONE;
@@ -50,7 +50,7 @@ function traced(flags: Flags): Trace {
   );
 }
 
-/** One of the names that outages can be charged to. */
+/** Returns `origin` after checking that it is a cause that outages can be attributed to. */
 function originOf(origin: string | undefined, known: readonly string[]): string | undefined {
   if (origin === undefined || known.includes(origin)) return origin;
   throw inputProblem("--origin", `"${origin}" is not one of ${known.join(", ")}`, nearest(origin, known));

@@ -44,7 +44,7 @@ interface FileChecks {
   readonly checks: readonly Check[];
 }
 
-/** Verifies every file; a file that is wrong does not keep the others from being verified. */
+/** Verifies every file. An invalid file does not stop the others from being verified. */
 export async function handler(flags: Flags): Promise<number> {
   const maxEvents = whole("--max-events", flags["max-events"], 1000);
   const ask = verifyingAsk(DEFAULT_ASK, maxEvents);
@@ -88,7 +88,7 @@ function seedsOf(text: unknown): string[] | undefined {
   throw inputProblem("--seeds", `"${text}" has an empty seed`, "1,2,3");
 }
 
-/** A miss, or a figure that no reading could check. */
+/** Returns true if a check missed, or if no solver could check one of the metrics. */
 function failed(checks: readonly Check[]): boolean {
   const figures = new Set(checks.map((check) => check.figure));
   const judged = new Set(checks.filter((check) => check.verdict !== "skipped").map((check) => check.figure));

@@ -20,7 +20,7 @@ export const builder = (yargs: Argv): Argv =>
     })
     .example("$0 work --queue redis://HOST:6379", "work with all cores");
 
-/** Milliseconds after which the program ends although a server that does not answer keeps a connection open. */
+/** The delay after which the process exits even if an unresponsive server keeps a connection open. */
 const LINGER = 200;
 
 export async function handler(flags: Flags): Promise<number> {

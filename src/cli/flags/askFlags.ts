@@ -8,7 +8,7 @@ import { type Ask, DEFAULT_ASK, MAX_REPLICATIONS, type TimeLimit } from "../../s
 import { progressLine } from "../terminal/progress.js";
 import { type Flags, oneOf, parseFlag, text, whole } from "./given.js";
 
-/** Flags that say how the answer is to be found. */
+/** Adds the flags that control how a result is computed. */
 export function withAskFlags<T>(yargs: Argv<T>): Argv<T> {
   const ofMethod = (describe: string) => text("Method:", describe);
   return yargs.options({
@@ -31,7 +31,10 @@ export function withAskFlags<T>(yargs: Argv<T>): Argv<T> {
   }) as unknown as Argv<T>;
 }
 
-/** The flags as an Ask. @throws InputProblems naming each flag that is wrong. */
+/**
+ * Converts the method flags to `SolverRunOptions`.
+ * @throws InputError listing every invalid flag.
+ */
 export function askOf(flags: Flags): Ask {
   const [replications, length, precision, maxEvents, phases, maxStates, limit] = eachOf(
     () => parseReplications(flags.replications, flags["max-time"] !== undefined),
@@ -62,7 +65,7 @@ function parseReplications(text: unknown, hasTimeLimit: boolean): Ask["replicati
   throw inputProblem("--replications", `${count} would not fit into memory; the limit is ${MAX_REPLICATIONS}`, "auto");
 }
 
-/** It counts from when the program was started. */
+/** Creates the time limit for `--max-time`, which counts from the start of the process. */
 function timeLimit(text: unknown): TimeLimit {
   const seconds = timeOf("--max-time", text);
   const left = () => seconds * 1000 - performance.now();

@@ -3,11 +3,14 @@ import { inputProblem } from "../../api/inputProblems.js";
 import { quote } from "../../input/diagnostics/problem.js";
 import { type Flags, text } from "./given.js";
 
-/** Adds the day from which on times are told as dates. */
+/** Adds `--from`, the start date that turns times into dates. */
 export const withFromFlag = <T>(yargs: Argv<T>): Argv<T> =>
   yargs.option("from", text("Output:", "the day to count from, for dates instead of times: 2027-01-15")) as Argv<T>;
 
-/** The day so many seconds after the one that was given, as calendars write it; undefined where none was. @throws InputProblems */
+/**
+ * Returns a function that gives the ISO date a number of seconds after `--from`, or undefined if the flag is absent.
+ * @throws InputError if it is not a date.
+ */
 export function dateAfterOf({ from }: Flags): ((seconds: number) => string) | undefined {
   if (from === undefined) return undefined;
   const day = String(from);

@@ -9,18 +9,19 @@ import { printInputWarnings } from "../terminal/warn.js";
 /** The parsed flags of a command, by name. */
 export type Flags = Readonly<Record<string, unknown>>;
 
-/** A flag that takes one of some words, in any letters. */
+/** Defines a flag that takes one of `choices`, in any spelling. */
 export const oneOf = <W extends string>(choices: readonly W[]) => ({
   choices,
   coerce: (given: unknown): unknown => choices.find((word) => alike(word) === alike(String(given))) ?? given,
 });
 
-/** A flag that takes a text, and one that is there or not, in their group of the help. */
+/** Defines a flag that takes a string, with its group and description in the help. */
 export const text = (group: string, describe: string) =>
   ({ type: "string", requiresArg: true, group, describe }) as const;
+/** Defines a boolean flag, with its group and description in the help. */
 export const yesNo = (group: string, describe: string) => ({ type: "boolean", group, describe }) as const;
 
-/** What `--set name=value`, given never, once or several times, says of the settings in the block `of`. */
+/** Converts any number of `--set name=value` flags to overrides of the settings under `blockPath`. */
 export function settingOverrides(given: unknown, of: string): Overrides {
   return Object.fromEntries(
     textsOf(given).map((setting) => {
@@ -32,17 +33,23 @@ export function settingOverrides(given: unknown, of: string): Overrides {
   );
 }
 
-/** A flag given never, once or several times. */
+/** Returns the values of a flag that was given zero, one or several times, as a list of strings. */
 export const textsOf = (given: unknown): string[] => (given === undefined ? [] : [given].flat().map(String));
 
-/** A whole number given to a flag. @throws InputProblems */
+/**
+ * Parses a flag's value as an integer of at least `min`.
+ * @throws InputError
+ */
 export function whole(flag: string, text: unknown, least: number): number {
   const digits = stripCountedNoun(String(text).trim(), [flag.replaceAll("-", "")]);
   if (/^\d{1,15}$/.test(digits) && Number(digits) >= least) return Number(digits);
   throw inputProblem(flag, `"${text}" is not a whole number of ${least} or more`);
 }
 
-/** Parses the quantity given to a flag, and warns if it is ambiguous. @throws InputProblems */
+/**
+ * Parses the quantity given to a flag, and warns if it is ambiguous.
+ * @throws InputError
+ */
 export function parseFlag<T>(flag: string, parse: (text: string) => Parsed<T>, text: unknown): T {
   const parsed = resolveAmbiguity(parse, String(text));
   if (!("value" in parsed)) throw inputProblem(flag, parsed.message, parsed.suggestion);
@@ -50,7 +57,7 @@ export function parseFlag<T>(flag: string, parse: (text: string) => Parsed<T>, t
   return parsed.value;
 }
 
-/** The flags of the command that is being read; the types of yargs leave out that it tells them. */
+/** Lists the flags of the command being parsed. It calls `getOptions`, which yargs' types omit. */
 export const knownFlags = (cli: unknown): string[] =>
   Object.keys((cli as { getOptions(): { key: object } }).getOptions().key);
 

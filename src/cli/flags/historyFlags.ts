@@ -22,23 +22,27 @@ const FLAGS = {
   timezone: text(GROUP, "time zone of service hours, months and times without a zone: Europe/Berlin (default: UTC)"),
   "skip-incomplete": yesNo(GROUP, "read the history even if most rows lack a date or an end"),
 };
-/** Beside a scenario these two belong to its objectives, and apply to the history too. */
+/** With a scenario, these two flags belong to its objectives and apply to the history too. */
 const SERVICE_HOURS = {
   hours: text(GROUP, "count only these service hours: 08:00-20:00"),
   days: text(GROUP, "count only these days of the week: Mon-Fri"),
 };
 const SERVICE = text(GROUP, "of the services in the history, only this one");
 
-/** Flags that say how a history of outages is read. */
+/** Adds the flags that control how an outage history is read. */
 export const withHistoryFlags = (yargs: Argv): Argv => yargs.options({ service: SERVICE, ...FLAGS, ...SERVICE_HOURS });
 
-/** The same beside a scenario, where `--service` is about the files of the cluster. */
+/**
+ * The history flags of a command that also takes a scenario, where `--service` already refers to the cluster's config
+ * files.
+ */
 export const HISTORY_BESIDE = {
   history: text(GROUP, "hold the model against the outages in this file; see hasim fit"),
   "history-service": SERVICE,
   ...FLAGS,
 };
 
+/** Adds the flags for comparing the model with a recorded outage history. */
 export const withHistoryBeside = (yargs: Argv): Argv => yargs.options(HISTORY_BESIDE);
 
 export const historyOptionsOf = (flags: Flags, service: unknown): HistoryOptions =>
@@ -47,7 +51,10 @@ export const historyOptionsOf = (flags: Flags, service: unknown): HistoryOptions
 export const readServiceHoursFlags = (flags: Flags): HistoryOptions =>
   Object.fromEntries(Object.keys(SERVICE_HOURS).map((flag) => [flag, flags[flag]]));
 
-/** The file that a model is to be held against. @throws InputProblems where flags are about one, and there is none. */
+/**
+ * Returns the outage history file to compare the model with, if any.
+ * @throws InputError if history flags are given without one.
+ */
 export function historyNamed(flags: Flags): string | undefined {
   if (flags.history !== undefined) return String(flags.history);
   const idle = ["history-service", ...Object.keys(FLAGS)].find((flag) => flags[flag] !== undefined);

@@ -8,20 +8,20 @@ import { type Flags, text } from "./given.js";
 interface NeedFlag {
   readonly field: string;
   readonly describe: string;
-  /** True where several are given, with commas between. */
+  /** True if the flag takes a comma-separated list. */
   readonly list?: true;
-  /** Where the flag is written otherwise than the field. */
+  /** Converts the flag's value, if its notation differs from the field's. */
   inYaml?(text: string): string;
 }
 
-/** `active-passive/2/next-business-day`, as a plan names what it considers, is a block in the file. */
+/** Converts a candidate ID such as `active-passive/2/next-business-day` to the equivalent block of a scenario file. */
 function purchaseInYaml(text: string): string {
   const [architecture = "", nodes, repairContract, settings] = text.split("/");
   const count = nodes && Number.isFinite(Number(nodes)) ? Number(nodes) : nodes;
   return JSON.stringify({ architecture: architecture.replace(/^\d+x-/, ""), nodes: count, repairContract, settings });
 }
 
-/** Flags that stand for a field of `needs:` which a scenario has no field for. Objectives and the like have theirs already. */
+/** The flags for fields that exist only under `needs:`. Objectives and similar fields already have scenario flags. */
 const FIELDS: Readonly<Record<string, NeedFlag>> = {
   growth: { field: "needs.services.0.growth", describe: "how much more is asked each year: 25%" },
   season: { field: "needs.services.0.season", describe: "the busiest month, as times the demand: 1.4" },
@@ -87,14 +87,14 @@ const FIELDS: Readonly<Record<string, NeedFlag>> = {
   },
 };
 
-/** Those of them that say how the demand goes. */
+/** The names of the needs flags that describe how demand varies. */
 export const OF_DEMAND = ["growth", "season", "peak"];
 
-/** Adds the flags of a plan's needs to a command, or only those with these names. */
+/** Adds the flags for a plan's needs to a command: all of them, or only those in `names`. */
 export const withNeedsFlags = <T>(yargs: Argv<T>, names = Object.keys(FIELDS)): Argv<T> =>
   yargs.options(Object.fromEntries(names.map((flag) => [flag, text("Needs:", FIELDS[flag]!.describe)]))) as Argv<T>;
 
-/** What the flags of a call say about the needs. */
+/** Converts the needs flags of a command line to scenario overrides. */
 export function needsOverridesOf(flags: Flags): Overrides {
   const overrides: Record<string, string> = {};
   for (const [flag, { field, list, inYaml }] of Object.entries(FIELDS)) {

@@ -2,14 +2,14 @@ import type { Argv } from "yargs";
 import { CHART_ENDINGS } from "../chartFile.js";
 import { oneOf, text, yesNo } from "./given.js";
 
-/** Flags that say in what form the answer comes. */
+/** Adds the flags that select the output formats. */
 export const withOutputFlags = <T>(yargs: Argv<T>, charts: readonly string[]): Argv<T> =>
   withChartFlags(withDetailsFlag(yargs), charts).options({
     json: yesNo("Output:", "print the result as JSON"),
     csv: text("Output:", "write every figure to this .csv file (UTF-8; in Excel: Data, From Text/CSV)"),
   }) as unknown as Argv<T>;
 
-/** Flags that draw the answer, or make a report of it; of several charts the first one is drawn unless another is named. */
+/** Adds the flags for writing a chart or an HTML report. The first of `charts` is the default. */
 export const withChartFlags = <T>(yargs: Argv<T>, charts: readonly string[]): Argv<T> =>
   yargs.options({
     chart: text("Output:", `draw it to this file: ${CHART_ENDINGS.join(", ")} (Vega-Lite)`),
@@ -27,13 +27,13 @@ export const withChartFlags = <T>(yargs: Argv<T>, charts: readonly string[]): Ar
 
 const REPORT = "write all of it, charts and sources included, for people without this program: .html, to read or print";
 
-/** The flag for all that a person may want to read. */
+/** Adds `--details`, which prints the full output instead of the summary. */
 export const withDetailsFlag = <T>(yargs: Argv<T>): Argv<T> =>
   yargs.option("details", yesNo("Output:", "print everything, not only what ten seconds are enough for")) as Argv<T>;
 
 /**
- * Colour only on a terminal that has not asked for none; width of the terminal, at most what reads well. One that nobody has
- * sized, as in containers, says 0.
+ * Detects the output style. Color is used only on a terminal that has not disabled it. The width is the terminal's, at
+ * most 100 columns; an unsized terminal, as in containers, reports 0.
  */
 export function textStyle(): { colour: boolean; width: number } {
   const { stdout, env } = process;

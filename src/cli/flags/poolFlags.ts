@@ -5,7 +5,7 @@ import { MOST_THREADS } from "../../parallel/threads.js";
 import type { OF_COMPUTING } from "../parallel/call.js";
 import { type Flags, text, whole } from "./given.js";
 
-/** Flags that say who computes. None of them changes a byte of the answer. */
+/** The flags that control where the work is computed. None of them affects the result. */
 export const POOL_FLAGS = {
   workers: text("Computing:", "threads, or auto: one a core (also HASIM_WORKERS); results never depend on how many"),
   keep: text("Computing:", "store finished blocks in this folder: what was killed or changed goes on from them"),
@@ -17,7 +17,10 @@ export const POOL_FLAGS = {
 
 export const withPoolFlags = <T>(yargs: Argv<T>): Argv<T> => yargs.options(POOL_FLAGS) as unknown as Argv<T>;
 
-/** Threads in all; undefined: one a core. @throws InputProblems */
+/**
+ * Returns the total number of threads, or undefined for one per core.
+ * @throws InputError
+ */
 export function workersOf({ workers }: Flags): number | undefined {
   const [name, given] =
     workers === undefined ? ["HASIM_WORKERS", process.env.HASIM_WORKERS || "auto"] : ["--workers", workers];
@@ -28,7 +31,10 @@ export function workersOf({ workers }: Flags): number | undefined {
   return count;
 }
 
-/** Undefined where none is named, or `--no-queue` is said. @throws InputProblems */
+/**
+ * Returns the queue's address, or undefined if none is set or `--no-queue` is given.
+ * @throws InputError
+ */
 export function queueOf({ queue }: Flags): Address | undefined {
   const [name, given] = queue === undefined ? ["HASIM_QUEUE", process.env.HASIM_QUEUE || false] : ["--queue", queue];
   try {

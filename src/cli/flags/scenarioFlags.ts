@@ -15,7 +15,7 @@ import { scenarioSchema } from "../../scenario/schema.js";
 import { type Flags, settingOverrides, text } from "./given.js";
 import { readSloFlags } from "./sloFlags.js";
 
-/** Those of objectives, which say what they are: `rtoFrom` is --rto-from. */
+/** The flags that objectives define for themselves: the field `rtoFrom` becomes `--rto-from`. */
 const ofObjectives = Object.fromEntries(
   Object.entries(OBJECTIVE_FLAGS).map(([field, describe]) => [
     field.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`),
@@ -24,14 +24,17 @@ const ofObjectives = Object.fromEntries(
 );
 
 interface ScenarioFlag {
-  /** The field's path. */
+  /** The path of the scenario field. */
   readonly field: string;
   readonly describe: string;
-  /** Where the flag is written otherwise than the field. @throws InputProblems */
+  /**
+   * Converts the flag's value, if its notation differs from the field's.
+   * @throws InputError
+   */
   inYaml?(text: string): string;
 }
 
-/** Flags that stand for a field of the scenario. Values keep their units, so all are text. */
+/** The flags that each set one scenario field. Values keep their units, so all are strings. */
 const FIELDS: Readonly<Record<string, ScenarioFlag>> = {
   arch: { field: "architecture", describe: designsThat(() => true).join(", ") },
   nodes: { field: "nodes", describe: "all nodes, spares included" },
@@ -92,26 +95,29 @@ const FIELDS: Readonly<Record<string, ScenarioFlag>> = {
   years: { field: "horizon", describe: "the horizon in years: 10", inYaml: yearsOf },
 };
 
-/** What the flag of a field says. */
+/** Returns the help text of a scenario flag. */
 export const helpOf = (flag: string): string => FIELDS[flag]!.describe;
 
 export const withServiceFlag = <T>(yargs: Argv<T>): Argv<T> =>
   yargs.option("service", text("Scenario:", "of the services in another program's files, only this one")) as Argv<T>;
 
-/** Adds the flags of the scenario's fields to a command. */
+/** Adds the flags for scenario fields to a command. */
 export const withScenarioFlags = <T>(yargs: Argv<T>): Argv<T> =>
   withServiceFlag(yargs)
     .positional("scenario", { type: "string", describe: "scenario file, or a cluster's own files; flags win over it" })
     .options(Object.fromEntries(Object.entries(FIELDS).map(([flag, of]) => [flag, text("Scenario:", of.describe)])))
     .option("set", text("Scenario:", "a setting of the platform, repeatable: heartbeat=200ms")) as Argv<T>;
 
-/** `node=30s,region=2h` is `{node: 30s, region: 2h}` in the file. */
+/** Converts `node=30s,region=2h` to the YAML block `{node: 30s, region: 2h}`. */
 const inBlock = (text: string): string => (/^\s*[\w-]+\s*=/.test(text) ? `{${text.replaceAll("=", ": ")}}` : text);
 
-/** Objectives by class are written as blocks are. */
+/** Converts a flag's value to YAML. Only objectives by disruption class need it, as they become blocks. */
 export const inYaml = (field: string, text: string): string => (field.startsWith("objectives.") ? inBlock(text) : text);
 
-/** What the flags of a call say about the scenario. @throws InputProblems with all that say nothing. */
+/**
+ * Converts the scenario flags of a command line to overrides.
+ * @throws InputError listing every invalid flag.
+ */
 export function overridesOf(flags: Flags): Overrides {
   const given = Object.entries(FIELDS).filter(([flag]) => flags[flag] !== undefined);
   const overrides = eachOf(
@@ -129,7 +135,9 @@ export function overridesOf(flags: Flags): Overrides {
   };
 }
 
-/** The same for one value of a flag by its name; a name that is no flag is the path of a field, or a setting of the platform. */
+/**
+ * Creates the override that sets `name` to `text`. The name is a flag, or else a field's path or a platform setting.
+ */
 export function overridesBy(name: string, text: string): Overrides {
   const flag = Object.keys(FIELDS).find((known) => alike(known) === alike(name)) ?? name;
   const said = overridesOf({ [flag]: text });
@@ -142,7 +150,10 @@ function isSetting(path: string): boolean {
   return !isIn(scenarioSchema) && Object.values(SETTINGS).some(isIn);
 }
 
-/** `1s,5` is a heartbeat each second and a node that is dead after five misses. @throws InputProblems */
+/**
+ * Converts `--heartbeat` to YAML: `1s,5` is a heartbeat every second, with a node declared dead after five misses.
+ * @throws InputError
+ */
 function heartbeatOf(text: string): string {
   const [every = "", misses = "3", ...more] = text.split(",").map((part) => part.trim());
   if ("value" in parseDuration(every) && /^[1-9]\d*$/.test(misses) && more.length === 0)
@@ -150,7 +161,10 @@ function heartbeatOf(text: string): string {
   throw inputProblem("--heartbeat", `${quote(text)} is not a time and a number of misses (such as 1s or 1s,5)`);
 }
 
-/** `5s/week`, `5s,7d` and `5s every 7d` are stalls of five seconds once a week. @throws InputProblems */
+/**
+ * Converts `--stalls` to YAML: `5s/week`, `5s,7d` and `5s every 7d` all mean a five-second stall once a week.
+ * @throws InputError
+ */
 function stallsOf(text: string): string {
   if (/[={]/.test(text)) return inBlock(text);
   const [, lasts, by, often = ""] = /^\s*([\d.]+ ?[a-z]+)\s*([/, ])\s*(\S.*)$/i.exec(text) ?? [];
@@ -159,7 +173,10 @@ function stallsOf(text: string): string {
   return `{lasts: ${lasts}, every: ${JSON.stringify(by === "/" && /^\D/.test(often) ? `1/${often}` : often)}}`;
 }
 
-/** A bare number of years, or a duration, as a duration. @throws InputProblems */
+/**
+ * Converts `--years`, a bare number or a duration, to a duration.
+ * @throws InputError
+ */
 function yearsOf(text: string): string {
   const given = [`${text}y`, text].find((written) => "value" in parseDuration(written));
   if (given === undefined) throw inputProblem("--years", `${quote(text)} is not a number of years (such as 10)`);

@@ -13,21 +13,27 @@ export const withShardFlags = <T>(yargs: Argv<T>): Argv<T> =>
   }) as unknown as Argv<T>;
 
 export interface Shard {
-  /** From 1. */
+  /** The shard's number, from 1. */
   readonly shard: number;
   readonly shards: number;
 }
 
 export const MOST_SHARDS = 10_000;
 
-/** Where array jobs tell their index, and the shard that it means. Arrays of Slurm begin at 0 or 1, and single tasks are submitted again. */
+/**
+ * The environment variables in which array jobs report their index, each with its mapping to a shard. Slurm arrays
+ * start at 0 or 1, and single tasks can be resubmitted.
+ */
 const INDEXES: Readonly<Record<string, (index: number, shards: number) => number>> = {
   SLURM_ARRAY_TASK_ID: (index, shards) => index || shards,
   JOB_COMPLETION_INDEX: (index) => index + 1,
   AWS_BATCH_JOB_ARRAY_INDEX: (index) => index + 1,
 };
 
-/** What `--shard` says: 3/8, 3 of 8, auto/8 or 8; in Slurm also auto. @throws InputProblems */
+/**
+ * Parses `--shard`: 3/8, 3 of 8, auto/8 or 8, and under Slurm also auto.
+ * @throws InputError
+ */
 export function shardOf(given: string, env: NodeJS.ProcessEnv = process.env): Shard {
   const said = /^auto$/i.test(given) ? (env.SLURM_ARRAY_TASK_COUNT ?? given) : given;
   const [, index, count] = /^(?:(?:(\d+)|auto)? *(?:\/|of) *)?(\d+)$/i.exec(said.trim()) ?? [];
@@ -37,7 +43,7 @@ export function shardOf(given: string, env: NodeJS.ProcessEnv = process.env): Sh
       "--shard",
       `${quote(given)} is not which of how many, up to ${MOST_SHARDS} (such as 3/8, or auto/8 in an array job)`,
     );
-  // `--shard $SLURM_ARRAY_TASK_ID` would make each task the last of another number of shards.
+  // `--shard $SLURM_ARRAY_TASK_ID` would make each task the last of a different number of shards.
   const tasks = Number(env.SLURM_ARRAY_TASK_COUNT) || shards;
   if (said.trim() === count && tasks !== shards)
     throw inputProblem(

@@ -5,7 +5,7 @@ import { type Flags, text } from "./given.js";
 /** The keys of `slo:`, by the flag that sets each. */
 const KEYS = { slo: "slo.target", window: "slo.window", "longer-than": "slo.longerThan" } as const;
 
-/** What each SLO flag means. */
+/** The help text of each SLO flag. */
 export const SLO_HELP = {
   slo: "can this SLO be kept? A target such as 99.9%, or a Sloth, Pyrra or OpenSLO file",
   window: "the SLO's window: 7d, 28d, month, quarter (default: 30d)",
@@ -13,7 +13,7 @@ export const SLO_HELP = {
   "slo-name": "which of the SLOs in the files to use (default: the strictest)",
 } as const;
 
-/** Adds the flags that ask whether an SLO can be kept. */
+/** Adds the flags that ask whether an SLO can be met. */
 export const withSloFlags = <T>(yargs: Argv<T>): Argv<T> =>
   yargs.options(
     Object.fromEntries(Object.entries(SLO_HELP).map(([flag, help]) => [flag, text("SLO:", help)])),

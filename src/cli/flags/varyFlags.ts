@@ -10,12 +10,15 @@ import { printInputWarnings } from "../terminal/warn.js";
 import { textsOf } from "./given.js";
 import { overridesBy } from "./scenarioFlags.js";
 
-/** Of more places the JSON would be longer than a text can be. */
+/** The maximum number of sweep points. With more, the JSON would exceed the maximum string length. */
 const MOST_PLACES = 10_000;
 
 const EXAMPLE = "--vary nodes=3..9";
 
-/** What `--vary name=values` says, given once or several times. @throws InputProblems */
+/**
+ * Parses one or more `--vary name=values` flags into sweep axes.
+ * @throws InputError
+ */
 export function variedOf(given: unknown): Varied[] {
   const vary = textsOf(given).map(varied);
   if (vary.length === 0) throw inputProblem("--vary", "say what to vary, and from where to where", EXAMPLE);
@@ -33,23 +36,27 @@ function varied(text: string): Varied {
   if (name === undefined || values === undefined)
     throw inputProblem("--vary", `${quote(text)} is not name=values`, EXAMPLE);
   const items = expandRanges(itemsOf(values, name));
-  // Beside ratios 1 is one too, and no percentage without its sign.
+  // Among fractions, 1 is a fraction too, not a percentage without its sign.
   const hasRatio = items.some((item) => /^0?\.\d+$/.test(item));
   return { name, values: [...new Set(hasRatio ? items.map((item) => (item === "1" ? "1.0" : item)) : items)] };
 }
 
-/** Split at the commas that stand in no braces, as laws have commas of their own; where there are semicolons, at these. */
+/**
+ * Splits a list at semicolons if it has any, otherwise at commas. Separators inside braces, as in distributions, do not
+ * count.
+ */
 function itemsOf(text: string, name: string): string[] {
   const mark = text.includes(";") ? ";" : ",";
-  // Looking ahead from each of thousands of marks takes long.
+  // The lookahead is slow with thousands of separators, so it is used only if there are braces.
   const items = text.split(text.includes("}") ? new RegExp(`${mark}(?![^{]*\\})`) : mark);
   if (mark === ",") checkDecimalCommas(items, text, name);
   return items.map((item) => item.trim());
 }
 
 /**
- * Checks a list whose commas could be decimal commas. It stays a list, with a warning, if release 0.1.0 accepted it as one.
- * @throws InputProblems for any other.
+ * Checks a list whose commas could be decimal commas. It stays a list, with a warning, if release 0.1.0 accepted it as
+ * one.
+ * @throws InputError otherwise.
  */
 function checkDecimalCommas(items: readonly string[], text: string, name: string): void {
   const joined = joinDecimalCommas(items);
@@ -74,7 +81,10 @@ function checkDecimalCommas(items: readonly string[], text: string, name: string
   throw inputProblem("--vary", message);
 }
 
-/** `97,5%,99,9%` is no list of four: a number without a unit, a comma and digits that have one. Undefined if no comma looks like that. */
+/**
+ * Rejoins values that were split at decimal commas, as in `97,5%,99,9%`: a number without a unit, a comma, then digits
+ * with a unit. Returns undefined if no comma looks like that.
+ */
 function joinDecimalCommas(items: readonly string[]): string | undefined {
   const isCut = (i: number) => /^ *[^\w{]?\d+$/.test(items[i - 1] ?? "") && /^\d+ *[^\d\s.]/.test(items[i] ?? "");
   const isTwice = items.filter((item) => item === "0").length > 1;
@@ -86,7 +96,7 @@ function joinDecimalCommas(items: readonly string[]): string | undefined {
   }, "");
 }
 
-/** What the field behind a varied name accepts; undefined if there is no such field. */
+/** Returns the forms that the field behind a varied name accepts, or undefined if there is no such field. */
 function findForms(name: string): Forms | undefined {
   const [path = ""] = Object.keys(overridesBy(name, "1"));
   const schema = path.split(".").reduce<z.core.$ZodType | undefined>((above, field) => {
@@ -97,7 +107,10 @@ function findForms(name: string): Forms | undefined {
   return schema && formsOf(schema);
 }
 
-/** The distinct values of a list, with its ranges expanded. @throws InputProblems as soon as they are far too many. */
+/**
+ * Returns the distinct values of a list, with its ranges expanded.
+ * @throws InputError as soon as there are far too many.
+ */
 function expandRanges(items: readonly string[]): string[] {
   const values = new Set<string>();
   for (const item of new Set(items)) {
@@ -108,10 +121,10 @@ function expandRanges(items: readonly string[]): string[] {
   return [...values];
 }
 
-/** A range of whole numbers as people write it: `3..9`, `3-9`, `3 to 9`. */
+/** Matches an integer range in its common spellings: `3..9`, `3-9`, `3 to 9`. */
 const RANGE = /^(\d{1,9}) *(?:\.{2,3}|…|-|–|to) *(\d{1,9})$/;
 
-/** Whole numbers from one to another, or a value as it is. */
+/** Expands an integer range into its values. Any other item is returned unchanged. */
 function valuesOf(item: string): string[] {
   if (item === "") throw inputProblem("--vary", "has nothing between two commas", EXAMPLE);
   const [, from, to] = RANGE.exec(item) ?? [];

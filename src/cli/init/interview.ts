@@ -2,15 +2,15 @@ import { complaintOf, fieldOf, scenarioText } from "../../api/init/answers.js";
 import { AIMS, type Aim, type Option, STEPS, type Step } from "../../api/init/steps.js";
 import type { Field } from "../../input/yaml/commentedYaml.js";
 
-/** Whoever puts the questions: a terminal, or a test. */
+/** Asks the user questions. It is implemented by the terminal and by tests. */
 export interface Asker {
-  /** The value of the option chosen. */
+  /** Asks a multiple-choice question and returns the chosen value. */
   choose(question: string, options: readonly Option[]): Promise<string>;
-  /** A text of which `complaint` says nothing; one that is left empty as well, where that will do. */
+  /** Asks for text until `validate` returns no error. The text may be empty if `validate` allows it. */
   write(question: string, example: string, complaint: (text: string) => string | undefined): Promise<string>;
 }
 
-/** Asks for what a scenario needs, one field after the other, and gives its text and the command that answers it. */
+/** Asks for a scenario's fields one by one. Returns the scenario's text and the command that runs it. */
 export async function interview(asker: Asker): Promise<{ readonly aim: Aim; readonly text: string }> {
   const aim = (await asker.choose("What do you want to know?", AIMS)) as Aim;
   const answers = new Map<string, string>();

@@ -2,7 +2,7 @@ import { select, text } from "@clack/prompts";
 import { Exit } from "../terminal/exit.js";
 import type { Asker } from "./interview.js";
 
-/** Puts the questions on the terminal; Ctrl-C or Escape ends the program, with nothing written. */
+/** Asks questions on the terminal. Ctrl-C or Escape ends the program without writing anything. */
 export const terminalAsker: Asker = {
   async choose(question, options) {
     return answered(await select({ message: question, options: [...options] }));
@@ -13,7 +13,7 @@ export const terminalAsker: Asker = {
   },
 };
 
-/** Instead of an answer a symbol comes when the person has had enough. */
+/** Returns the answer, or exits if the user canceled, which the prompt signals with a symbol. */
 function answered(answer: string | symbol): string {
   if (typeof answer === "string") return answer;
   process.stderr.write("nothing is written\n");

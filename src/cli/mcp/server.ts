@@ -43,7 +43,10 @@ export function serve(): void {
   });
 }
 
-/** A client shuts the server down with a signal, which does not reach the commands that it has started. */
+/**
+ * Kills running commands when the server exits. A client stops the server with a signal, which does not reach its child
+ * processes.
+ */
 function stopCommandsOnExit(): void {
   const stop = (): void => {
     for (const child of running) child.kill();
@@ -57,7 +60,10 @@ function stopCommandsOnExit(): void {
   }
 }
 
-/** Each call is the command in a process of its own: the server hears meanwhile, and a call that is cancelled ends. */
+/**
+ * Runs a tool call as a command in its own process, so that the server stays responsive and a canceled call can be
+ * stopped.
+ */
 async function called(
   name: string,
   tool: Tool,
@@ -65,7 +71,7 @@ async function called(
   request: Request,
 ): Promise<CallToolResult> {
   const { files, text: piped, ...flags } = given;
-  // Nothing that is given can become another flag, and none of these writes a file.
+  // No argument can turn into another flag, and none of these flags writes a file.
   const words = [
     ...textsOf(files).map((file) => (/^\p{Pd}|^−/u.test(file) ? `./${file}` : file)),
     ...(piped === undefined ? [] : ["-"]),
@@ -79,7 +85,7 @@ async function called(
   });
   running.add(child);
   const stopProgress = reportProgress(child.stdio[4] as Readable, request);
-  // It may end without having read.
+  // The child may exit without reading its input.
   child.stdin!.on("error", () => {}).end(piped);
   const heard = Promise.all(child.stdio.slice(1, 4).map((stream) => text(stream as Readable)));
   const closed = once(child, "close").finally(() => {
@@ -103,8 +109,9 @@ function formatResult(data: object, words: string, passed: boolean): CallToolRes
 }
 
 /**
- * Sends the command's latest progress line once a second, if the client has asked for progress. The value counts notifications, because
- * it must increase while a command's own count restarts with each phase. Returns a function that stops it.
+ * Sends the command's latest progress line once a second, if the client asked for progress. The value counts
+ * notifications, because it must increase while a command's own count restarts with each phase. Returns a function that
+ * stops the reporting.
  */
 function reportProgress(lines: Readable, request: Request): () => void {
   let [progress, message] = [0, "computing"];
@@ -123,7 +130,10 @@ function reportProgress(lines: Readable, request: Request): () => void {
   return () => clearInterval(timer);
 }
 
-/** Characters of text, and of JSON, that a tool result has at most. A result carries the text three times and the JSON twice. */
+/**
+ * The maximum characters of text, and of JSON, in a tool result. A result carries the text three times and the JSON
+ * twice.
+ */
 const MAX_TEXT = 8000;
 const MAX_JSON = 16_000;
 
@@ -133,7 +143,7 @@ const omittedSchema = z
 
 type Omitted = z.output<typeof omittedSchema>;
 
-/** Cuts a long text at the end of a line and says how much is missing. */
+/** Truncates a long text at the end of a line and notes how much is missing. */
 function shortenText(text: string): string {
   if (text.length <= MAX_TEXT) return text;
   const end = text.lastIndexOf("\n", MAX_TEXT) + 1 || MAX_TEXT;
@@ -141,8 +151,8 @@ function shortenText(text: string): string {
 }
 
 /**
- * Halves the largest list in a result, in place, until its lists fit. Their first entries stay, such as the most severe findings.
- * Strings are never cut: a part of an imported scenario would be valid and wrong.
+ * Repeatedly halves the largest list in a result, in place, until its lists fit. The first entries are kept, such as
+ * the most severe findings. Strings are never cut, because part of an imported scenario would be valid but wrong.
  */
 function shortenLists(result: object): Omitted {
   const omitted = new Map<string, Omitted[number]>();
@@ -160,7 +170,7 @@ function shortenLists(result: object): Omitted {
 
 const measure = (data: unknown): number => JSON.stringify(data).length;
 
-/** The outermost lists of two or more entries. */
+/** Finds the outermost lists that have two or more entries. */
 function findLists(data: unknown, path: readonly string[]): { path: string; list: unknown[]; size: number }[] {
   if (Array.isArray(data) && data.length > 1) return [{ path: path.join("."), list: data, size: measure(data) }];
   if (typeof data !== "object" || data === null) return [];

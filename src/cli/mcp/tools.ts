@@ -9,12 +9,12 @@ import { importSchema } from "../../results/review.js";
 import { helpOf } from "../flags/scenarioFlags.js";
 import { SLO_HELP } from "../flags/sloFlags.js";
 
-/** A command as an assistant asks it. */
+/** A command exposed as a Model Context Protocol tool. */
 export interface Tool {
   readonly description: string;
-  /** Files, a text, and flags by their names. */
+  /** The input schema: files, a text, and flags by name. */
   readonly takes: z.ZodObject;
-  /** What is kept of its `--json`. */
+  /** The output schema, which selects fields of the command's `--json`. */
   readonly gives: z.ZodObject;
 }
 

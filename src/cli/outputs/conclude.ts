@@ -5,10 +5,13 @@ import type { Problem } from "../../input/diagnostics/problem.js";
 import type { Style } from "../../report/format/layout.js";
 import { textStyle } from "../flags/outputFlags.js";
 
-/** Something to be written, or nothing where it was not asked for. */
+/** A function that writes an output file, or a falsy value if the file was not requested. */
 export type Write = (() => unknown) | undefined | false | "";
 
-/** Writes each, whatever becomes of the others. @throws InputProblems with those that could not be written. */
+/**
+ * Runs every write, even if earlier ones fail.
+ * @throws InputError listing those that failed.
+ */
 export async function writeEach(writes: readonly Write[]): Promise<void> {
   const problems: Problem[] = [];
   for (const write of writes) {
@@ -22,8 +25,8 @@ export async function writeEach(writes: readonly Write[]): Promise<void> {
 }
 
 /**
- * Ends a command: its files are written, the answer is printed whatever became of them, and only then is said what went wrong.
- * Files come first, as the program ends when stdout cannot be written.
+ * Finishes a command: writes its files, prints its result even if that failed, and only then reports any errors. Files
+ * come first, because the process exits if stdout cannot be written.
  */
 export async function conclude(writes: readonly Write[], answer: () => string): Promise<void> {
   try {
@@ -33,14 +36,17 @@ export async function conclude(writes: readonly Write[], answer: () => string): 
   }
 }
 
-/** An answer as it is printed: in JSON where that was asked for, else in words. No text that people gave is obeyed by the terminal. */
+/**
+ * Formats a result as JSON if `--json` is given, otherwise as text. Control characters are escaped, so that user input
+ * cannot control the terminal.
+ */
 export function told<Answer>(
   { json }: Readonly<Record<string, unknown>>,
   answer: Answer,
   toJson: (answer: Answer) => string,
   inWords: (answer: Answer, style: Style) => string,
 ): string {
-  // `hasim mcp` wants both of one run.
+  // `hasim mcp` needs both the text and the JSON of one run.
   const beside = process.env.HASIM_JSON_FD;
   if (beside) writeFileSync(Number(beside), toJson(answer));
   return json ? printableJson(toJson(answer)) : inWords(printableAnswer(answer), textStyle());

@@ -6,13 +6,14 @@ import { quoted } from "../../report/format/groundsText.js";
 import type { Flags } from "../flags/given.js";
 import { isSamePlace, type Place, placeOf, reasonOf } from "./place.js";
 
-/** Words of a call that name what is read, and flags that name what is written. */
+/** The arguments that name input files. `OUTPUT_FLAGS` has those that name output files. */
 const READ = ["scenario", "scenarios", "others", "files", "sloFiles", "diff"];
 const WRITTEN = ["out", "save", "csv", "chart", "report", "junit", "sarif", "evidence", "history"];
 
 /**
- * The file that a flag says is to be written; without endings it may have any.
- * @throws InputProblems before long work when it could not be written at its end, or when something would be lost by it.
+ * Returns the output file that a flag names, if any. If `extensions` is empty, any extension is accepted.
+ * @throws InputError if the file could not be written, or writing it would lose data, so that this is known before a
+ * long run.
  */
 export function fileToWrite(flags: Flags, flag: string, endings: readonly string[] = []): string | undefined {
   const given = flags[flag];
@@ -35,7 +36,7 @@ function placeNamed(file: string): Place {
   }
 }
 
-/** What is printed or piped on needs no ending, unless that says in which form it is written. */
+/** Checks the file's extension. A stream needs none, unless the extension selects the format. */
 function requireEnding(file: string, { found }: Place, endings: readonly string[]): void {
   if (endings.length === 0 || endings.some((ending) => file.endsWith(ending))) return;
   const isStream = found !== undefined && !found.isFile() && !found.isDirectory();
@@ -51,7 +52,7 @@ function requireWritable(file: string, { path, found, stream }: Place, [ending =
   if (!found && !statSync(folder, { throwIfNoEntry: false })?.isDirectory()) {
     throw inputProblem(file, "its folder does not exist", `mkdir -p ${quoted(folder)}`);
   }
-  // The kernel lets an administrator write whatever the file says.
+  // The kernel lets root write regardless of the file's mode.
   if (found && ((found.isFile() && (found.mode & 0o222n) === 0n) || !isAllowed(path))) {
     throw inputProblem(file, "is read-only, and stays as it is", `chmod u+w ${quoted(file)}`);
   }
@@ -68,18 +69,18 @@ function isAllowed(path: string): boolean {
   }
 }
 
-/** Some file systems have no size, and say 0 of all. */
+/** Checks whether a folder's disk is full. Some file systems have no size and report 0 for everything. */
 function isFull(folder: string): boolean {
   const { blocks = 0, bfree, bavail } = attempt(() => statfsSync(folder)) ?? {};
   return blocks > 0 && (process.getuid?.() === 0 ? bfree : bavail) === 0;
 }
 
-/** No file is written that is read, or written for another flag: one of the two would be lost. */
+/** Rejects an output file that is also an input or another flag's output, since one of the two would be lost. */
 function requireApart(flags: Flags, flag: string, file: string, place: Place): void {
   const others = (names: readonly string[]) =>
     names.filter((name) => name !== flag).flatMap((name) => [flags[name] ?? []].flat().map((one) => ({ name, one })));
   const isSame = ({ one }: { one: unknown }) => isSamePlace(place, placeNamed(String(one)));
-  // A merge knows the scenario by its name on another machine, which may be out of reach here.
+  // A merge knows the scenario by its path on another machine, which may not exist here.
   if (others(READ).some((read) => existsSync(String(read.one)) && isSame(read))) {
     throw inputProblem(file, `is read, and --${flag} would write over it`, `--${flag} ${freeName(file, flag)}`);
   }
@@ -93,7 +94,7 @@ function requireApart(flags: Flags, flag: string, file: string, place: Place): v
   }
 }
 
-/** A name like this one, with its ending, that nobody has taken. */
+/** Suggests an unused file name similar to `file`, with the same extension. */
 function freeName(file: string, flag: string): string {
   const ending = file.endsWith(".vl.json") ? ".vl.json" : extname(file);
   const stem = file.slice(0, file.length - ending.length);

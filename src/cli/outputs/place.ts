@@ -2,22 +2,22 @@ import { type BigIntStats, readlinkSync, realpathSync, statSync } from "node:fs"
 import { basename, dirname, join, resolve } from "node:path";
 import { attempt } from "../../kernel/attempt.js";
 
-/** Where a file that was named leads to. */
+/** What an output path resolves to. */
 export interface Place {
-  /** What it is called with all links followed. */
+  /** The path with all symbolic links resolved. */
   readonly path: string;
-  /** What stands there. */
+  /** The status of the existing file, if there is one. */
   readonly found: BigIntStats | undefined;
-  /** The number of what this program was given open: 1 is where answers are printed. */
+  /** The file descriptor, if the path names an inherited stream; 1 is stdout. */
   readonly stream?: number;
 }
 
 const STANDARD: Readonly<Record<string, number>> = { "/dev/stdout": 1, "/dev/stderr": 2 };
 
-/** More links than systems follow. */
+/** More symbolic links than operating systems follow. */
 const MOST_LINKS = 40;
 
-/** Where a file leads to that is to be written, as a shell finds it: a link to what is not there yet is followed too. */
+/** Resolves an output path as a shell does, following even links to files that do not exist yet. */
 export function placeOf(file: string): Place {
   const found = statSync(file, { bigint: true, throwIfNoEntry: false });
   const stream = STANDARD[file] ?? /^\/(?:dev|proc\/self)\/fd\/(\d+)$/.exec(file)?.[1];
@@ -32,21 +32,27 @@ export function placeOf(file: string): Place {
   return { path, found };
 }
 
-/** Would one of them be written over the other? Devices, pipes and what is given open take one after the other. */
+/**
+ * Checks whether writing to one target would overwrite the other. Devices, pipes and inherited streams never conflict,
+ * because writes to them follow each other.
+ */
 export function isSamePlace(a: Place, b: Place): boolean {
   if (a.stream !== undefined || b.stream !== undefined) return false;
   if (a.found && b.found) return a.found.isFile() && a.found.dev === b.found.dev && a.found.ino === b.found.ino;
   return !a.found && !b.found && spelt(a.path) === spelt(b.path);
 }
 
-/** The one spelling of a file that is not there yet. */
+/** Returns the canonical path of a file that does not exist yet. */
 function spelt(path: string): string {
   const folder = attempt(() => realpathSync(dirname(path))) ?? dirname(path);
   const name = basename(path);
   return join(folder, ignoresCase(folder) ? name.normalize("NFC").toLowerCase() : name);
 }
 
-/** Disks of Windows and macOS take "A.html" for "a.html": then they find the folder by its name in other letters too. */
+/**
+ * Checks whether a folder's file system ignores case, as on Windows and macOS, by looking up the folder in the other
+ * case.
+ */
 function ignoresCase(folder: string): boolean {
   const swapped = folder === folder.toUpperCase() ? folder.toLowerCase() : folder.toUpperCase();
   if (swapped === folder) return false;
@@ -67,7 +73,7 @@ const REASONS: Readonly<Record<string, string>> = {
   ELOOP: "it is a link that leads to itself",
 };
 
-/** Why a file cannot be written, in words, with the system's own. */
+/** Describes why a file cannot be written, including the system's error code. */
 export function reasonOf(error: unknown): string {
   const code = error instanceof Error && "code" in error ? String(error.code) : "unknown";
   return code in REASONS ? `as ${REASONS[code]} (${code})` : `(${code})`;

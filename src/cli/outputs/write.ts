@@ -22,12 +22,18 @@ import { type Place, placeOf, reasonOf } from "./place.js";
 
 type Text = string | Uint8Array;
 
-/** Writes a file whole or not at all. @throws InputProblems when it cannot be written. */
+/**
+ * Writes a file completely or not at all.
+ * @throws InputError if it cannot be written.
+ */
 export function writeWhole(file: string, text: Text): void {
   writeTogether([{ file, text }]);
 }
 
-/** Writes files all or none: what stood there comes back when a later one fails. @throws InputProblems when that cannot be done. */
+/**
+ * Writes all files or none: if one fails, the earlier ones are restored.
+ * @throws InputError if one cannot be written.
+ */
 export function writeTogether(files: readonly { readonly file: string; readonly text: Text }[]): void {
   finishWhenInterrupted();
   const undo: (() => void)[] = [];
@@ -45,14 +51,15 @@ const unwritten = (file: string, error: unknown) =>
   inputProblem(file, `cannot be written, ${reasonOf(error)}`, "another file");
 
 /**
- * From here on Ctrl-C waits for what runs, which is the writing of answers, so that nothing stays half done. Before, there
- * must be no such handler: no signal would come through the long loops of a simulation, while without one it ends them at once.
+ * Makes Ctrl-C wait for the current synchronous work, so that no file is left half written. The handler must not be
+ * installed earlier: it would never run during a simulation's long loops, whereas an unhandled signal ends them at
+ * once.
  */
 function finishWhenInterrupted(): void {
   if (process.listenerCount("SIGINT") === 0) process.on("SIGINT", () => process.exit(Exit.INTERRUPTED));
 }
 
-/** Writes a text to its place, and says how to take that back. */
+/** Writes content to its target, and returns a function that undoes the write. */
 function put({ path, found, stream }: Place, text: Text): () => void {
   if (stream !== undefined || (found && !found.isFile())) {
     pour(stream ?? path, text);
@@ -63,12 +70,12 @@ function put({ path, found, stream }: Place, text: Text): () => void {
     return () => rmSync(path, { force: true });
   }
   const before = readFileSync(path);
-  // In its own place a file keeps what a new one would not have: other names of it, and an owner that only he can give it.
+  // Overwriting in place keeps what a replacement would lose: hard links, and an owner that this process cannot assign.
   if (found.nlink > 1n || !replace(path, found, text)) overwrite(path, text, before);
   return () => overwrite(path, before, before);
 }
 
-/** Into what takes one text after the other. A reader may go away when he has seen enough. */
+/** Writes to a stream, pipe or device. A reader that has closed the pipe is not an error. */
 function pour(to: number | string, text: Text): void {
   const open = { 1: process.stdout, 2: process.stderr }[to];
   try {
@@ -79,13 +86,16 @@ function pour(to: number | string, text: Text): void {
   }
 }
 
-/** Writes beside a file and moves that into its place, with the same rights and owner; false where these cannot be kept. */
+/**
+ * Writes a temporary file and renames it over the target, with the same mode and owner. Returns false if those cannot
+ * be preserved.
+ */
 function replace(path: string, found: Place["found"], text: Text): boolean {
   let folder: string;
   try {
     folder = mkdtempSync(join(dirname(path), ".hasim-"));
   } catch (error) {
-    // A file can be open to all in a folder that is not.
+    // A file can be writable although its folder is not.
     if (found) return false;
     throw error;
   }
@@ -110,7 +120,7 @@ function isMadeAlike(draft: string, { uid, gid, mode }: NonNullable<Place["found
   }
 }
 
-/** Writes into a file that stays the same one; when that fails, what was there is written back into the room it had. */
+/** Overwrites a file in place. On failure, the previous content is written back into the space it occupied. */
 function overwrite(path: string, text: Text, before: Uint8Array): void {
   const file = openSync(path, constants.O_WRONLY);
   const fill = (content: Text) => {
@@ -129,8 +139,9 @@ function overwrite(path: string, text: Text, before: Uint8Array): void {
 }
 
 /**
- * Adds a line to a file with next to nothing of it read before: the system puts each at the end that the file has then, so that
- * programs that run at once all keep theirs. It is in the encoding of the others. @throws InputProblems when it cannot be written.
+ * Appends a line to a file, in the file's encoding and reading almost none of it. The system appends at the current
+ * end, so concurrent processes all keep their lines.
+ * @throws InputError if it cannot be written.
  */
 export function appendLine(file: string, line: string): void {
   finishWhenInterrupted();
@@ -148,7 +159,10 @@ export function appendLine(file: string, line: string): void {
   }
 }
 
-/** If the append fails midway, removes the part that was written, unless another process has appended since the file had `size` bytes. */
+/**
+ * Appends bytes to a file. If that fails midway, removes what was written, unless another process has appended since
+ * the file had `size` bytes.
+ */
 function appendWhole(path: string, bytes: Buffer, size: number): void {
   try {
     appendFileSync(path, bytes);
@@ -161,7 +175,7 @@ function appendWhole(path: string, bytes: Buffer, size: number): void {
 }
 
 const NEWLINE = 10;
-/** How PowerShell's `>` begins a file: in UTF-16. */
+/** The UTF-16 byte order mark, with which PowerShell's `>` begins a file. */
 const WIDE = Buffer.from([0xff, 0xfe]);
 
 function bytesAt(path: string, from: number, count: number): Buffer {

@@ -1,7 +1,10 @@
-/** Flags that say who computes. They are in no answer: it would differ by them, and an address may hold a password. */
+/**
+ * The flags that control where the work is computed. They never appear in output, which would otherwise depend on them,
+ * and a queue address may contain a password.
+ */
 export const OF_COMPUTING = ["workers", "keep", "queue"] as const;
 
-/** Words of a call without some flags and their values. */
+/** Removes the given flags and their values from command-line arguments. */
 export function withoutFlags(words: readonly string[], flags: readonly string[]): string[] {
   const isOne = (word = "") => flags.includes(/^[-–—−]+([^=]*)/.exec(word.toLowerCase())?.[1] ?? "");
   return words.filter((word, i) => !isOne(word) && !(isOne(words[i - 1]) && !words[i - 1]!.includes("=")));
@@ -9,10 +12,10 @@ export function withoutFlags(words: readonly string[], flags: readonly string[])
 
 let call: readonly string[] = [];
 
-/** From now on these words are what is answered. */
+/** Records the arguments of the current command, without the compute flags. */
 export function answering(words: readonly string[]): void {
   call = withoutFlags(words, OF_COMPUTING);
 }
 
-/** The words that give the same answer again. */
+/** Returns the command-line arguments that reproduce the current result. */
 export const wordsOfCall = (): readonly string[] => call;

@@ -6,36 +6,36 @@ import { FORMATS, formatInForce, upgraded } from "../../results/formats.js";
 import { decoded, readBytes } from "../files.js";
 import { MOST_SHARDS } from "../flags/shardFlags.js";
 
-/** Bytes of a part at most: it is one text. */
+/** The size limit of a shard file, which must fit into one string. */
 export const LARGEST_PART = 400 * 1024 * 1024;
 
 const partSchema = z.object({
-  /** The build that wrote it: "0.2.0+3f2a9c1b04de". */
+  /** The build that wrote the file: "0.2.0+3f2a9c1b04de". */
   build: z.string(),
-  /** From 1. */
+  /** The shard's number, from 1. */
   shard: z.int().min(1),
   shards: z.int().min(1).max(MOST_SHARDS),
-  /** The same in all parts of one answer. */
+  /** The command, flags and scenario, which are identical in all shards of one result. */
   question: z.object({
     command: z.enum(["sweep", "run", "drill"]),
     flags: z.record(z.string(), z.unknown()),
     scenario: z.object({ name: z.string(), text: z.string() }).nullable(),
   }),
-  /** The call as it was typed, how it is printed, and what was understood of other programs' files. */
+  /** The command line as typed, followed by its output mode and the notes on imported config files. */
   words: z.array(z.string()),
   printed: z.object({ json: z.boolean(), details: z.boolean() }),
   understood: z.array(z.string()),
-  /** Sealed results by their keys. Read, they lie outside the heap, which is smaller than the memory. */
+  /** Encoded task results by key. They are decoded into buffers, which lie outside the size-limited heap. */
   blocks: z.record(
     z.string(),
     z.string().transform((text) => Buffer.from(text, "base64")),
   ),
 });
 
-/** What one shard has found, with the whole question: nothing else is needed to merge. */
+/** The contents of a shard file: one shard's results and the complete query, so that merging needs nothing else. */
 export type Part = z.output<typeof partSchema>;
 
-/** JSON that is the same however a tool has ordered the keys. */
+/** Serializes data as JSON with sorted keys, so that it is the same however a tool has ordered them. */
 export const canonical = (data: unknown): string =>
   JSON.stringify(data, (_, value) =>
     value instanceof Object && !Array.isArray(value)
@@ -48,10 +48,13 @@ export function partText(part: Omit<z.input<typeof partSchema>, "build">): strin
   return `${JSON.stringify({ ...whole, sha256: hashOf(canonical(whole)) }, null, 1)}\n`;
 }
 
-/** How a part is known even when it is cut short: as written, or with its keys sorted. */
+/** Recognizes a shard file even if it is truncated, either as written or with its keys sorted. */
 const OF_A_PART = /"format"\s*:\s*"part \d|^\s*\{\s*"blocks"\s*:/;
 
-/** Undefined where the file is something else, or empty. @throws InputProblems for a part that cannot be used. */
+/**
+ * Reads a shard file. Returns undefined if the file is empty or something else.
+ * @throws InputError for a shard file that cannot be used.
+ */
 export function partIn(file: string): Part | undefined {
   const bytes = readBytes(file, LARGEST_PART);
   const text = attempt(() => decoded(bytes, file)) ?? new TextDecoder().decode(bytes);
@@ -71,12 +74,15 @@ export function partIn(file: string): Part | undefined {
   throw inputProblem(file, "is damaged or cut short; run its shard again");
 }
 
-/** Whether a build belongs to a release before this one that wrote parts. Their question is valid; their results may not be. */
+/**
+ * Checks whether a build belongs to an earlier release that wrote shard files. Their query is valid, but their results
+ * may not be.
+ */
 function isEarlierRelease(other: string): boolean {
   return compareVersions(other, FORMATS.part[0]!.since) >= 0 && compareVersions(other, build()) < 0;
 }
 
-/** Orders two versions, with or without a build hash, by their three numbers. NaN if one is not a version. */
+/** Compares two versions, with or without a build hash, by their three numbers. Returns NaN if one is not a version. */
 function compareVersions(one: string, other: string): number {
   const [a, b] = [one, other].map((version) => version.split(/[.+]/).map(Number));
   return [0, 1, 2].map((i) => a![i]! - b![i]!).find((difference) => difference !== 0) ?? 0;

@@ -11,7 +11,10 @@ type Read = Part & { readonly file: string };
 
 const problem = (file: string, message: string): Problem => ({ file, path: "", message });
 
-/** All parts of one answer, in order; a doubled one is named, and counts once. @throws InputProblems naming each that is damaged, foreign or missing. */
+/**
+ * Reads all shard files of one result, in order. A duplicate is reported and counts once.
+ * @throws InputError listing every shard that is damaged, missing or from another query.
+ */
 export function partsIn(words: readonly string[]): { parts: Part[]; files: string[] } {
   const problems: Problem[] = [];
   const noting = <Found>(find: () => Found[]): Found[] => {
@@ -55,7 +58,10 @@ function readIn({ file, isInFolder }: PartFile): Read[] {
 
 const TEXT = "the text of the scenario";
 
-/** What parts of one answer agree in. Git gives a scenario other line ends on Windows. */
+/**
+ * Returns the properties that all shards of one result must share. Line endings are normalized, because Git changes
+ * them on Windows.
+ */
 const traitsOf = ({ shards, question: { command, flags, scenario } }: Part): Record<string, unknown> => ({
   "the command": command,
   "the number of shards": shards,
@@ -64,7 +70,7 @@ const traitsOf = ({ shards, question: { command, flags, scenario } }: Part): Rec
   ...Object.fromEntries(Object.entries(flags).map(([flag, value]) => [`--${flag}`, value])),
 });
 
-/** The parts of each question; of that with the most first. */
+/** Groups shards by query, largest group first. */
 function byQuestion(parts: readonly Read[]): Read[][] {
   const groups = groupBy(parts, (part) => canonical(traitsOf(part)));
   return [...groups.values()].sort((a, b) => b.length - a.length);
@@ -90,13 +96,14 @@ function missingText(missing: readonly string[]): string {
 
 interface PartFile {
   readonly file: string;
-  /** Only its folder was named, which may hold other things too. */
+  /** True if only the file's folder was named, which may contain other files too. */
   readonly isInFolder: boolean;
 }
 
 /**
- * The files that a word of `merge` stands for: itself, what a pattern fits that no shell has expanded, as on Windows, and of a folder
- * the .json files, or else those one deeper, where CI systems unpack artifacts. @throws InputProblems where there is none.
+ * Expands an argument of `merge` into files. A glob is expanded if the shell has not done so, as on Windows. A folder
+ * yields its .json files, or else those one level deeper, where CI systems unpack artifacts.
+ * @throws InputError if there are none.
  */
 function filesOf(word: string): PartFile[] {
   const files = fitting(word).flatMap((path): PartFile[] => {
@@ -116,7 +123,7 @@ const fitting = (path: string): string[] =>
     ? [path]
     : fitting(dirname(path)).flatMap((folder) => within(folder, basename(path)));
 
-/** As in a shell, hidden files fit no pattern. */
+/** Lists the entries of `folder` that match `pattern`. As in a shell, hidden files never match. */
 function within(folder: string, pattern: string): string[] {
   const source = pattern.replace(/\*+|\W/g, (sign) => (sign[0] === "*" ? ".*" : sign === "?" ? "." : `\\${sign}`));
   const fits = new RegExp(`^(?!\\.)${source}$`);

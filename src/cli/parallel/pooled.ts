@@ -12,16 +12,19 @@ import { queueOf, workersOf } from "../flags/poolFlags.js";
 import { reasonOf } from "../outputs/place.js";
 import { joined, newsText, say } from "./queueNews.js";
 
-/** What a command does. */
+/** The work of a command. */
 interface Work {
   readonly run: () => Promise<number>;
-  /** Reads what it is asked, and no more: what is wrong with that is told beside what is wrong with the help. */
+  /** Only parses the command's input, so that its problems are reported together with those of the pool's flags. */
   readonly read?: () => unknown;
-  /** Results that there are already. */
+  /** Results that are already available. */
   readonly store?: Store;
 }
 
-/** Does the work of a command with the help that its flags name. @throws InputProblems */
+/**
+ * Runs a command with the threads, queue and cache that its flags specify.
+ * @throws InputError
+ */
 export async function pooled(flags: Flags, { run, read = () => {}, store }: Work): Promise<number> {
   const [threads, address, kept] = await helpOf(flags, store).catch(async (error: unknown) => {
     await eachAwaited(read, () => Promise.reject(error));
@@ -47,7 +50,7 @@ const helpOf = (flags: Flags, store: Store | undefined) =>
     () => (flags.keep === undefined ? undefined : keptIn(String(flags.keep))),
   );
 
-/** Each kind of news is told once. */
+/** Connects to a queue, reporting each kind of event only once. */
 function queueAt(address: Address): Promise<Queue> {
   const told = new Set<News["kind"]>();
   const tell = (news: News): void => {

@@ -6,7 +6,7 @@ import { type Address, QueueError } from "../../parallel/queue/address.js";
 import type { News } from "../../parallel/queue/queue.js";
 import { endProgress } from "../terminal/progress.js";
 
-/** A line on stderr about a queue. */
+/** Prints a line about a queue to stderr. */
 export function say({ shown }: Address, text: string): void {
   endProgress();
   process.stderr.write(printable(`${shown}: ${text}\n`));
@@ -31,7 +31,10 @@ export function newsText(news: News): string {
   }
 }
 
-/** @throws InputProblems where the queue cannot be joined. */
+/**
+ * Waits for a connection to a queue.
+ * @throws InputError if the queue cannot be used.
+ */
 export const joined = <T>({ shown }: Address, joining: Promise<T>): Promise<T> =>
   joining.catch((error) => {
     throw error instanceof QueueError ? inputProblem(shown, `cannot be used as a queue: ${error.message}`) : error;

@@ -13,7 +13,10 @@ import { endProgress, progressLine } from "../terminal/progress.js";
 import { OF_COMPUTING, withoutFlags, wordsOfCall } from "./call.js";
 import { LARGEST_PART, type Part, partText } from "./part.js";
 
-/** Flags that name files beside the scenario, or say how to read or draw them: they are given to `merge`. */
+/**
+ * The flags that name files other than the scenario, or control how they are read or drawn. They are given to `merge`,
+ * not to a shard.
+ */
 export const OF_MERGE = ["csv", "chart", "dark", "draw", "report", "junit", "evidence", ...Object.keys(HISTORY_BESIDE)];
 const NO_QUESTION = [
   ...OF_MERGE,
@@ -29,14 +32,14 @@ const NO_QUESTION = [
   "$0",
 ];
 
-/** Those flags that say what is asked. */
+/** Returns only the flags that define the query. */
 export const askedBy = (flags: Flags): Flags =>
   Object.fromEntries(Object.entries(flags).filter(([name]) => !NO_QUESTION.includes(name)));
 
 /**
- * Does one share of the bulk of a command's work, and writes it as a part.
- * @param handler the command, which is ended where it has told that bulk.
- * @throws InputProblems
+ * Computes one shard of a command's tasks and writes the shard file.
+ * @param handler the command, which is aborted once it has listed its tasks.
+ * @throws InputError
  */
 export async function doShard(flags: Flags, understood: string[], handler: () => Promise<unknown>): Promise<number> {
   if (flags.shard === undefined)
@@ -55,7 +58,8 @@ export async function doShard(flags: Flags, understood: string[], handler: () =>
     flags: askedBy(flags),
     scenario: name === undefined ? null : { name, text: readText(name) },
   };
-  // Each round begins one further, or a shard would get all the large values of a grid as wide as there are shards.
+  // Each round is offset by one. Otherwise one shard would get all the large values of a grid whose width equals the
+  // number of shards.
   const isOwn = (i: number) => (i + Math.floor(i / shards)) % shards === shard - 1;
   const { blocks, own, all } = await shareOf(handler, isOwn);
   const words = withoutFlags(wordsOfCall(), ["shard", "out"]);
@@ -80,7 +84,7 @@ function requireDivisible(command: string, flags: Flags): void {
 
 interface Share {
   readonly blocks: Record<string, string>;
-  /** How many tasks were its own, of how many. */
+  /** The number of tasks in this shard; `all` is the total. */
   readonly own: number;
   readonly all: number;
 }
@@ -91,7 +95,10 @@ class Divided extends Error {
   }
 }
 
-/** The share is done within the command, which tells what goes wrong in it as it does in one run. */
+/**
+ * Runs the command until it divides its work, and computes this shard's tasks inside it, so that errors are reported as
+ * in an unsharded run.
+ */
 async function shareOf(handler: () => Promise<unknown>, isOwn: (task: number) => boolean): Promise<Share> {
   const helping = pool;
   const dividing: Pool = {

@@ -1,13 +1,16 @@
 import { fstatSync, writeFileSync } from "node:fs";
 
-/** Exit codes: a contract of the command line. An interrupted program dies of the signal, which a shell shows as 130. */
+/**
+ * The exit codes, which are a contract of the command line. An interrupted process dies of the signal, which a shell
+ * shows as 130.
+ */
 export const Exit = {
   DONE: 0,
-  /** An objective or threshold was missed, or is undecided. */
+  /** An objective or threshold was missed, or is inconclusive. */
   MISSED: 1,
-  /** The input is wrong, or the answer cannot be written where it is to go. */
+  /** The input is invalid, or the output cannot be written. */
   INPUT: 2,
-  /** Our fault. */
+  /** A bug in hasim. */
   FAULT: 3,
   INTERRUPTED: 130,
 } as const;
@@ -16,8 +19,9 @@ export const Exit = {
 const READER_GONE = ["EPIPE", "ECONNRESET"];
 
 /**
- * Makes the exit code tell the truth about stdout and stderr. When a reader goes away (`hasim … | head -1`), the command still runs
- * to its verdict. Any other failed or partial write ends the process with exit code 2. Call it once, before anything is printed.
+ * Makes the exit code reflect failures of stdout and stderr. If a reader goes away (`hasim … | head -1`), the command
+ * still runs to its verdict. Any other failed or partial write ends the process with exit code 2. Call it once, before
+ * anything is printed.
  */
 export function guardStandardStreams(): void {
   for (const stream of [process.stdout, process.stderr]) {
@@ -33,8 +37,8 @@ export function guardStandardStreams(): void {
 }
 
 /**
- * Node writes to a redirected stream with one system call and ignores how many bytes it took, so a nearly full disk truncates the
- * output silently. `writeFileSync` goes on with the rest, which either succeeds or raises the error.
+ * Node writes to a redirected stream with one system call and ignores the byte count, so a nearly full disk truncates
+ * the output silently. `writeFileSync` continues with the rest, which either succeeds or raises the error.
  */
 function completeShortWrites(stream: NodeJS.WriteStream & { readonly fd: number }): void {
   stream._write = (chunk: Buffer, _encoding, done) => {

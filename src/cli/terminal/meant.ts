@@ -7,17 +7,17 @@ import { OTHER_NAMES as PLATFORM_NAMES } from "../../platforms/registry.js";
 import { sparesIn } from "../../scenario/sparesNamed.js";
 import type { Flags } from "../flags/given.js";
 
-/** The long dashes that web pages and word processors make of one or two short ones, or of one of the two. */
+/** Matches the long dashes that web pages and word processors substitute for one or both hyphens of a flag. */
 const LONG_DASH = /^-?[\u2010-\u2015\u2212][-\u2010-\u2015\u2212]*(?=\p{L})/u;
 
-/** What a scenario calls otherwise than the flag for it. */
+/** Scenario field names that are accepted for a flag with a different name. */
 const FLAGS_OF_FIELDS: Readonly<Record<string, string>> = { architecture: "arch", design: "arch", mttr: "repair" };
 
-/** The words of a call with two short dashes before each flag. */
+/** Replaces typographic dashes before flags with two hyphens. */
 export const withShortDashes = (words: readonly string[]): readonly string[] =>
   words.map((word) => word.replace(LONG_DASH, "--"));
 
-/** The same words with flags that are only spelt otherwise as they are known; undefined where there are none. */
+/** Rewrites alternative spellings of flags to the known ones. Returns undefined if there are none. */
 export function flagsMeant(words: readonly string[], flags: readonly string[]): readonly string[] | undefined {
   const known = new Map(flags.map((flag) => [alike(flag), flag]));
   const meant = words.map((word) => {
@@ -29,17 +29,20 @@ export function flagsMeant(words: readonly string[], flags: readonly string[]): 
   return meant.some((word, i) => word !== words[i]) ? meant : undefined;
 }
 
-/** Thrown to read a call again, in other words. */
+/** Thrown to parse the command line again with its flags respelled. */
 export class InOtherWords extends Error {
   constructor(readonly words: readonly string[]) {
     super("the call is spelt otherwise");
   }
 }
 
-/** Words that may be given several times. */
+/** The arguments that may be given several times. */
 const REPEATABLE = new Set(["_", "scenarios", "others", "files", "set", "threshold", "phases", "fault", "vary"]);
 
-/** A flag given twice says two things, of which one would be taken silently. @throws InputProblems naming each such flag. */
+/**
+ * Rejects flags given more than once, since one of the values would be ignored silently.
+ * @throws InputError naming each such flag.
+ */
 export function requireOnce(flags: Flags): void {
   const problems = Object.entries(flags).flatMap(([flag, given]) => {
     if (!Array.isArray(given) || REPEATABLE.has(flag) || typeof given[0] === "boolean") return [];
@@ -57,7 +60,10 @@ const isArchitecture = isOneOf(Object.keys(OTHER_NAMES), OTHER_NAMES);
 const isDesign = (word: string): boolean => sparesIn(word) !== undefined || isArchitecture(word);
 const isPlatform = isOneOf(Object.keys(PLATFORM_NAMES), PLATFORM_NAMES);
 
-/** `hasim run n+1` and `hasim drill patroni`: what is the name of no file, and of a design or a platform, is what the flag for it says. */
+/**
+ * Supports `hasim run n+1` and `hasim drill patroni`: arguments that name a design or platform, and not a file, become
+ * `--arch` or `--platform`.
+ */
 export function withDesignNamed(flags: Flags, known: readonly string[]): Flags {
   const words = [flags.scenario, flags.others].flat().filter((word) => word !== undefined && word !== null);
   const names = words.map(String);

@@ -6,7 +6,7 @@ import { alike } from "../../input/document/keys.js";
 import { quoted } from "../../report/format/groundsText.js";
 import type { Flags } from "../flags/given.js";
 
-/** Commands that answer one question at a time, and what to do with several files. */
+/** The commands that take a single scenario, each with the command to suggest for several files. */
 const ONE_AT_A_TIME: Readonly<Record<string, string>> = {
   run: "hasim compare",
   solve: "hasim compare",
@@ -16,7 +16,7 @@ const ONE_AT_A_TIME: Readonly<Record<string, string>> = {
   export: "hasim export",
 };
 
-/** What yargs does not understand, in words that help: a flag that is misspelt, a file too many. */
+/** Converts a yargs parse failure into a helpful error, such as for a misspelled flag or a surplus file. */
 export function notUnderstood(message: string, words: readonly string[], flags: readonly string[]): InputProblems {
   const [command = ""] = words;
   const help =
@@ -44,7 +44,7 @@ export function notUnderstood(message: string, words: readonly string[], flags: 
   return inputProblem("hasim", message, help);
 }
 
-/** `nodes=3` as `--nodes 3`. */
+/** Suggests `--nodes 3` for the argument `nodes=3`. */
 function flagMeant(word = "", flags: readonly string[]): string | undefined {
   const [, name = "", value = ""] = /^([\w-]+)=(.+)$/.exec(word) ?? [];
   const flag = flags.find((known) => alike(known) === alike(name));
@@ -58,13 +58,16 @@ function jsonTakesNoFile(file: string, words: readonly string[]): InputProblems 
   return inputProblem("--json", "prints the answer and takes no file", `hasim ${others.join(" ")} > ${quoted(file)}`);
 }
 
-/** `--arch n+1 --json out.json`: a file that is not there is no scenario where flags say all. @throws InputProblems */
+/**
+ * Rejects `--arch n+1 --json out.json`, where the missing file was meant as output rather than as a scenario.
+ * @throws InputError
+ */
 export function requireNoFileForJson({ scenario, arch, platform }: Flags, words: readonly string[]): void {
   if (typeof scenario !== "string" || (arch ?? platform) === undefined) return;
   if (isAfterJson(scenario, words) && !existsSync(scenario)) throw jsonTakesNoFile(scenario, words);
 }
 
-/** A flag that takes one of some words, given another one. */
+/** Returns the error for a flag whose value is not among its choices, or undefined for any other message. */
 function notAChoice(message: string): InputProblems | undefined {
   const [, flag, given = "", choices = ""] = /Argument: ([\w-]+), Given: (.*), Choices: (.*)/.exec(message) ?? [];
   if (flag === undefined) return undefined;
@@ -73,7 +76,7 @@ function notAChoice(message: string): InputProblems | undefined {
   return inputProblem(`--${flag}`, `${quote(word)} is not one of ${known.join(", ")}`, nearest(word, known));
 }
 
-/** The files given, in their order. */
+/** Joins the file arguments, in order. */
 function files(words: readonly string[], unknown: readonly string[]): string {
   const last = words.indexOf(unknown.at(-1) ?? "");
   return words

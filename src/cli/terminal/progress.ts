@@ -5,13 +5,13 @@ import { exactly } from "../../kernel/statistics/estimates.js";
 import type { Progress, SoFar } from "../../study/method/ask.js";
 import { Exit } from "./exit.js";
 
-/** Nothing is shown of what is quicker; then the line is written anew no more often than that. */
+/** No progress is shown before this delay. After it, the line is refreshed at most every `REFRESH_MS`. */
 const AFTER_MS = 1000;
 const EVERY_MS = 200;
 
 const BLANK = "\r\x1b[K";
 
-/** To two digits, as a figure deserves that is not final. */
+/** Rounds an interim value to two significant digits. */
 const roughly = (seconds: number) => exactly(Number(seconds.toPrecision(2)));
 
 function inWords(known: SoFar): string {
@@ -21,15 +21,17 @@ function inWords(known: SoFar): string {
   return `; so far down ${each.join(", ")} a year`;
 }
 
-/** Where the line stands, and what tells the time. */
+/** The stream that the progress line is written to. */
 export interface Terminal {
   readonly isTTY?: boolean | undefined;
   readonly columns?: number | undefined;
   write(text: string): unknown;
 }
 
-/** One line on stderr that overwrites itself, and only on a terminal: how many are done, and of how many, and how much is down by what
- * is known so far; from the second second on. */
+/**
+ * Creates a callback that shows a self-overwriting progress line on stderr, with the count done, the total and the
+ * interim downtime. It appears only on a terminal, and only after the first second.
+ */
 export function progressLine(
   what = "replications",
   terminal: Terminal = process.stderr,
@@ -44,12 +46,15 @@ export function progressLine(
     next = now + EVERY_MS;
     const line = `${done}${of === null ? "" : ` of ${of}`} ${counted}${inWords(soFar?.() ?? null)}`;
     if (server) return sendToServer(Number(server), line);
-    // Of a line that is broken only the end would be written anew.
+    // Truncate the line: if it wrapped, only its last row would be overwritten.
     terminal.write(`${BLANK}${line.slice(0, (terminal.columns || 80) - 1)}\r`);
   };
 }
 
-/** Passes progress to `hasim mcp`. If the server has been killed, nobody waits for the result, and the command ends. */
+/**
+ * Passes progress to `hasim mcp`. If the server has been killed, nobody is waiting for the result, so the command
+ * exits.
+ */
 function sendToServer(fd: number, line: string): void {
   try {
     writeSync(fd, `${line}\n`);
@@ -58,7 +63,7 @@ function sendToServer(fd: number, line: string): void {
   }
 }
 
-/** Takes the line away again. */
+/** Erases the progress line. */
 export function endProgress(terminal: Terminal = process.stderr): void {
   if (terminal.isTTY) terminal.write(BLANK);
 }

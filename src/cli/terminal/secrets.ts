@@ -1,6 +1,6 @@
 import { alike } from "../../input/document/keys.js";
 
-/** What is taken for the address of a server wherever it stands, well formed or not. */
+/** Patterns for anything that looks like a server address or password, well formed or not. */
 const ADDRESSES = [
   /(rediss?|valkeys?|postgres(ql)?)(:\/|[:/].*:.*@)/i,
   /\w\w:\/\/.*@/s,
@@ -8,14 +8,14 @@ const ADDRESSES = [
   /(^|[?&;,\s])password=/i,
 ];
 
-/** What may be seen of such a word: its flag and its scheme. */
+/** Matches the part of such an argument that may be shown: its flag and its URL scheme. */
 const HARMLESS = /^(-+[a-z-]+[= ]|\w*queue=)?([a-z]+:\/\/)?/i;
 
 const isQueueFlag = (word = ""): boolean => /^-[\w-]+$/.test(word) && alike(word) === "queue";
 
 /**
- * Takes what may hold a password out of the words of a call before anything reads them, so that no message, answer or file can repeat it.
- * `queue` is what was given to that flag.
+ * Redacts arguments that may contain a password before anything reads them, so that no message, result or file can
+ * repeat it. The unredacted value of `--queue` is returned separately.
  */
 export function withoutSecrets(given: readonly string[]): { words: string[]; queue: string | undefined } {
   let queue: string | undefined;

@@ -3,10 +3,10 @@ import { formatProblem, type Problem } from "../../input/diagnostics/problem.js"
 import { AMBIGUOUS_INPUT } from "../../study/inputWarnings.js";
 import { wordsOfCall } from "../parallel/call.js";
 
-/** The lines already printed, by the call they were printed for: a command reads its scenario several times. */
+/** The lines already printed, per invocation. A command reads its scenario several times. */
 const printed = new WeakMap<object, Set<string>>();
 
-/** Prints warnings about ambiguous input to stderr, each once per call. Use it where no result lists them. */
+/** Prints warnings about ambiguous input to stderr, each once per invocation. Use it where no result lists them. */
 export function printInputWarnings(warnings: readonly Problem[] = []): void {
   const seen = printed.get(wordsOfCall()) ?? new Set<string>();
   printed.set(wordsOfCall(), seen);

@@ -1,17 +1,20 @@
-/** Why a queue cannot be used, in words that hold no password. */
+/** An error that makes a queue unusable. Its message never contains a password. */
 export class QueueError extends Error {}
 
 export interface Address {
   readonly driver: "ioredis" | "pg";
-  /** For the driver alone. */
+  /** The full URL including credentials, for the driver only. */
   readonly url: string;
-  /** Without user, password and query. */
+  /** The URL without user, password and query, safe to display. */
   readonly shown: string;
 }
 
 const SCHEME = /^(rediss?|valkeys?|postgres(ql)?):\/\//i;
 
-/** @throws QueueError, which quotes nothing: of a malformed URL any part may be the password. */
+/**
+ * Parses and validates a Redis, Valkey or PostgreSQL URL.
+ * @throws QueueError, which never quotes the input: any part of a malformed URL may be the password.
+ */
 export function addressOf(given: string): Address {
   const text = given.trim();
   if (!SCHEME.test(text))
@@ -27,7 +30,10 @@ export function addressOf(given: string): Address {
   return { driver, url: href.replace(/^valkey/, "redis"), shown: `${protocol}//${host}${pathname}` };
 }
 
-/** Strict, as a bare `/` or `?` in a password makes a valid URL with pieces of it for host and path. */
+/**
+ * The check is strict because an unescaped `/` or `?` in a password gives a valid URL with pieces of it as host and
+ * path.
+ */
 function isWellFormed(text: string, driver: Address["driver"]): boolean {
   try {
     decodeURIComponent(text);
@@ -40,7 +46,7 @@ function isWellFormed(text: string, driver: Address["driver"]): boolean {
   }
 }
 
-/** What drivers and servers say, and what it means. */
+/** Patterns of driver and server errors, and their explanations. */
 const REASONS: readonly (readonly [RegExp, string])[] = [
   [/WRONGPASS|NOAUTH|password|^28P01/i, "the server refuses this user or password"],
   [/ECONNREFUSED/, "nothing listens there; see to host and port, and that the server runs"],
@@ -51,14 +57,14 @@ const REASONS: readonly (readonly [RegExp, string])[] = [
   [/^(42P01|42883)/, "the server was emptied"],
 ];
 
-/** An error of a driver in plain words; one that is not known in its own, less what is secret. */
+/** Explains a driver error in plain words. An unrecognized error keeps its own message, with secrets removed. */
 export function whyNot(error: unknown, { url }: Address): string {
   if (error instanceof QueueError) return error.message;
   const { code = "", message } = error as NodeJS.ErrnoException;
   const known = REASONS.find(([sign]) => sign.test(`${code} ${message}`));
   if (known) return known[1];
   const { username, password, searchParams } = new URL(url);
-  // Some write a token in place of the user.
+  // Some services put a token in place of the user name.
   const secret = password || username;
   return [secret, decodeURIComponent(secret), ...searchParams.getAll("password")]
     .filter(Boolean)

@@ -4,7 +4,7 @@ import { build } from "../order.js";
 import { type Address, QueueError, whyNot } from "./address.js";
 import { LEASE, relayAt } from "./relay.js";
 
-/** A worker as the server lists it. */
+/** A worker as listed by the server. */
 export interface Member {
   readonly id: string;
   readonly build: string;
@@ -13,23 +13,23 @@ export interface Member {
 
 interface Listener<Heard> {
   heard(message: Heard, from: string): void;
-  /** Nothing that was under way will arrive. */
+  /** Called when the connection is lost. Messages in flight will not arrive. */
   lost(why: string): void;
   back(): void;
 }
 
-/** Milliseconds between two attempts to join again, and for taking leave. */
+/** The delay between reconnection attempts, and the timeout for closing. */
 const PAUSE = 1000;
 
 /**
- * The line to the others on a server. Whatever goes wrong, it leaves and joins again under a new id: so a message either arrives, or one
- * of its two ends is seen to be gone.
+ * A connection to the other clients and workers on a queue server. On any error it disconnects and rejoins under a new
+ * id, so a message either arrives or one of its two ends is seen to be gone.
  */
 export class Link<Said, Heard> {
   private relay: Relay<object> | undefined;
   private isClosed = false;
 
-  /** @param threads offered to others; 0 of one who asks. */
+  /** @param threads the number of threads offered to others; 0 for a client that only submits jobs. */
   constructor(
     private readonly address: Address,
     private readonly threads: number,
@@ -59,12 +59,12 @@ export class Link<Said, Heard> {
     }
   }
 
-  /** False where it has reached nobody. */
+  /** Sends a message. Returns false if it reached nobody. */
   async send(to: string, message: Said): Promise<boolean> {
     return Boolean((await this.ask((relay) => relay.publish(to, [message, relay.nodeId])))?.nodes);
   }
 
-  /** Undefined while the server is lost. */
+  /** Lists the workers; undefined while the server is unreachable. */
   async workers(): Promise<Member[] | undefined> {
     const nodes = await this.ask((relay) => relay.getNodes());
     if (!nodes?.some(({ id }) => id === this.relay?.nodeId)) return undefined;
@@ -100,7 +100,7 @@ export class Link<Said, Heard> {
   }
 }
 
-/** A server that does not answer is not waited for. */
+/** Closes a relay without waiting for a server that does not respond. */
 function leave(relay: Relay<object> | undefined): Promise<void> {
   return new Promise((resolve) => {
     if (!relay) return resolve();

@@ -1,21 +1,21 @@
-/** An order, from who asks to a worker. */
+/** A job sent from a client to a queue worker. */
 export interface Request {
   readonly id: number;
   readonly key: string;
   readonly name: string;
-  /** Packed. */
+  /** The serialized input. */
   readonly about: string;
   readonly part: readonly number[];
 }
 
-/** From a worker to who asks. */
+/** A message from a queue worker to a client. */
 export type Response =
-  /** In base64. */
+  /** The encoded result, in base64. */
   | { readonly kind: "done"; readonly id: number; readonly sealed: string }
-  /** Busy: no thread came free for it. */
+  /** "busy" means that no thread became free for the job in time. */
   | { readonly kind: "failed" | "busy"; readonly id: number }
-  /** It is alive, and sees whether anybody still listens. */
+  /** The worker is alive, and checks whether the client is still listening. */
   | { readonly kind: "ping" };
 
-/** Milliseconds from one ping to the next. */
+/** Interval between a worker's pings. */
 export const PULSE = 250;

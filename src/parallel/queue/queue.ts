@@ -4,7 +4,7 @@ import { type Hands, type Offer, type Reply, sharedCell, Ticket } from "../hands
 import { started } from "../threads.js";
 import { type Address, QueueError } from "./address.js";
 
-/** What a person should know of a queue. */
+/** An event on a queue that should be reported to the user. */
 export type News =
   | { readonly kind: "lost"; readonly why: string }
   | { readonly kind: "foreign"; readonly build: string }
@@ -12,11 +12,14 @@ export type News =
   | { readonly kind: "asked" }
   | { readonly kind: "served"; readonly blocks: number };
 
-/** The workers of a queue. Its client is `scripts/queue.ts`, in a thread whose event loop goes on while this one computes. */
+/**
+ * Runs tasks on the workers of a remote queue. Its client, `scripts/queue.ts`, runs in a separate thread whose event
+ * loop keeps going while this one computes.
+ */
 export class Queue implements Hands {
-  /** Results that workers have sent in time. */
+  /** Number of results that workers delivered in time. */
   done = 0;
-  /** Of the offers that may still be waited for, oldest first. */
+  /** The status cells of the jobs that may still be awaited, oldest first. */
   private readonly tickets = new Map<number, Int32Array>();
   private readonly threads = sharedCell();
   private readonly client: ReturnType<typeof started>;
@@ -38,7 +41,7 @@ export class Queue implements Hands {
       await queue.client.worker.terminate();
       throw new QueueError(refusal);
     }
-    // Tells the first news.
+    // Delivers the first events.
     queue.receive();
     return queue;
   }

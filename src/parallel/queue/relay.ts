@@ -5,13 +5,13 @@ import type * as BullMQ from "bullmq";
 import { packageFolder } from "../../api/catalogue.js";
 import { type Address, QueueError } from "./address.js";
 
-/** Milliseconds of silence after which the server forgets a member with all its messages, and a member gives up the server. */
+/** After this much silence, the server drops a member and its messages, and a member gives up on the server. */
 export const LEASE = 5000;
 
-/** Bytes of a message at most. */
+/** The maximum size of a message. */
 export const LARGEST = 64 * 1024 * 1024;
 
-/** What is loaded so stays outside the bundle. */
+/** Modules loaded this way stay out of the bundle. */
 const load = createRequire(join(packageFolder, "package.json"));
 
 /** @throws QueueError */
@@ -29,10 +29,13 @@ function bullmqWith(driver: Address["driver"]): typeof BullMQ {
   );
 }
 
-/** A new member of BullMQ's relay: it has an inbox on the server for as long as it renews its lease. @throws QueueError */
+/**
+ * Creates a member of BullMQ's relay, which has an inbox on the server as long as it renews its lease.
+ * @throws QueueError
+ */
 export function relayAt({ driver, url }: Address, name: string): BullMQ.Relay<object> {
   const { Relay, createPostgresRelayBackend } = bullmqWith(driver);
-  // Its advice on versions and eviction is for those who keep jobs, and would come with each connection.
+  // BullMQ's warnings about versions and eviction concern persistent jobs, and would be printed for every connection.
   console.warn = () => {};
   return new Relay<object>({
     name,
@@ -49,19 +52,19 @@ export function relayAt({ driver, url }: Address, name: string): BullMQ.Relay<ob
 }
 
 function toPostgres(url: URL): object {
-  // Left in the URL, they would replace the option by which BullMQ finds its schema.
+  // If left in the URL, these options would override the one by which BullMQ finds its schema.
   const options = url.searchParams.get("options") ?? "";
   url.searchParams.delete("options");
   return {
     connectionString: url.href,
-    // No message is worth waiting for the disk.
+    // Messages need not be durable, so do not wait for the disk.
     options: `${options} -c synchronous_commit=off`,
     schema: "hasim",
     migrate: true,
     max: 2,
     connectionTimeoutMillis: LEASE,
     query_timeout: LEASE,
-    // A connection that breaks while the schema is made fails its query, and must not end the program too.
+    // A connection that breaks while the schema is being created fails its query, and must not also crash the process.
     onConnect: (client: EventEmitter) => client.on("error", () => {}),
   };
 }

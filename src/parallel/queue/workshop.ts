@@ -7,7 +7,7 @@ import { PULSE, type Request, type Response } from "./messages.js";
 import type { News } from "./queue.js";
 import { LARGEST } from "./relay.js";
 
-/** Milliseconds for which an order may wait for a thread. */
+/** How long a job may wait for a free thread. */
 const WAIT = 1000;
 
 interface Job extends Request {
@@ -17,13 +17,13 @@ interface Job extends Request {
 
 type Thread = ReturnType<typeof started> & { job?: Job | undefined };
 
-/** A worker of a queue. It does orders in threads, so that its own is free to renew the lease. */
+/** A worker of a remote queue. It runs jobs in threads, so that its main thread is free to renew the lease. */
 export class Workshop {
-  /** Results that were sent. */
+  /** Number of results sent. */
   done = 0;
   private readonly link: Link<Response, Request>;
   private readonly threads = new Set<Thread>();
-  /** How many results each has got who is still there. */
+  /** The number of results sent to each connected client. */
   private readonly askers = new Map<string, number>();
   private waiting: Job[] = [];
   private timer: NodeJS.Timeout | undefined;
@@ -47,7 +47,7 @@ export class Workshop {
     this.timer = setInterval(() => this.tidy(), PULSE);
   }
 
-  /** What is unfinished goes to others, as those who ask see this one leave. */
+  /** Stops the worker. Clients see it leave and give its unfinished jobs to others. */
   async close(): Promise<void> {
     clearInterval(this.timer);
     await Promise.all([this.link.close(), ...[...this.threads].map((thread) => this.stop(thread))]);
@@ -84,7 +84,7 @@ export class Workshop {
     void this.link.send(asker, { kind: "done", id, sealed: bytes.toString("base64") });
   }
 
-  /** Starts the threads that are missing. */
+  /** Starts threads until there are `size` of them. */
   private fill(): void {
     while (this.threads.size < this.size) {
       const thread: Thread = started("thread");
@@ -106,7 +106,7 @@ export class Workshop {
     return thread.worker.terminate();
   }
 
-  /** Gives back what has waited long, and ends what nobody waits for. */
+  /** Returns jobs that have waited too long, and stops those whose client is gone. */
   private tidy(): void {
     this.fill();
     while (this.waiting[0] && performance.now() - this.waiting[0].since > WAIT) {

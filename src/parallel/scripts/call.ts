@@ -1,4 +1,5 @@
-// The thread behind an awaited function of the library: it makes the synchronous call, with threads of its own.
+// The worker thread behind the library's async functions. It makes the synchronous call, with worker threads of its
+// own.
 import { type MessagePort, workerData } from "node:worker_threads";
 import * as answers from "../../api/answers.js";
 import { ScenarioError } from "../../api/given.js";

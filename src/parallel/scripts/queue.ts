@@ -1,4 +1,5 @@
-// The client of a queue: it takes offers for the workers there, as far as they have room, and brings back their results.
+// The client thread of a queue. It claims jobs for the remote workers as far as they have capacity, and returns their
+// results.
 import { setTimeout as sleep } from "node:timers/promises";
 import { type MessagePort, parentPort, workerData } from "node:worker_threads";
 import { type Offer, reply, Ticket, take } from "../hands.js";
@@ -10,13 +11,13 @@ import type { News } from "../queue/queue.js";
 
 const { address, threads, port } = workerData as { address: Address; threads: Int32Array; port: MessagePort };
 
-/** Orders for each thread of a worker: one is done while the other travels. */
+/** Jobs in flight per worker thread: one runs while the other is in transit. */
 const DEPTH = 2;
-/** Milliseconds from one look at who is there to the next. */
+/** Interval at which the list of workers is refreshed. */
 const GLANCE = 500;
-/** Milliseconds without a word after which a worker loses its orders: long before the server would miss it. */
+/** A worker that is silent for this long loses its jobs, well before the server would notice. */
 const SILENCE = 3 * PULSE;
-/** Milliseconds for which a worker that is busy or silent gets no order, unless it ends one. */
+/** A busy or silent worker gets no jobs for this long, unless it finishes one. */
 const RESPITE = 5000;
 
 interface Remote extends Member {
@@ -72,7 +73,7 @@ function heard(response: Response, from: string): void {
   shareOut();
 }
 
-/** Another worker may take it, or the thread that asks, which is woken for that. */
+/** Releases a job, so that another worker or the calling thread (which is woken) can claim it. */
 function reopen(offer: Offer): void {
   Atomics.compareExchange(offer.ticket, 0, Ticket.TAKEN, Ticket.OPEN);
   waiting.unshift(offer);
@@ -91,7 +92,7 @@ function relieveSilent(): void {
   shareOut();
 }
 
-/** These are the workers now. */
+/** Replaces the set of known workers, releasing the jobs of those that are gone. */
 function present(members: readonly Member[]): void {
   const ids = new Set(members.map(({ id }) => id));
   for (const { id, holds } of workers.values()) {

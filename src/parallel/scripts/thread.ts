@@ -1,4 +1,4 @@
-// A thread that helps: it does each order that nobody has taken before it.
+// A worker thread, which runs each job that no other thread has claimed first.
 import { type MessagePort, workerData } from "node:worker_threads";
 import { perform } from "../../kernel/tasks/task.js";
 import "../tasks.js";
@@ -7,7 +7,7 @@ import { unpacked } from "../packing.js";
 
 const port: MessagePort = workerData.port;
 
-/** What the latest orders were about, oldest first: the next block of a model finds it built. */
+/** LRU cache of recent jobs' inputs, oldest first, so that the next block of a model finds it already built. */
 const known = new Map<string, object>();
 const MOST_KNOWN = 256;
 

@@ -1,8 +1,8 @@
 import { linesWithin, textWidth } from "./style/textWidth.js";
 
 /**
- * A Vega-Lite specification without its looks, which `style/theme.ts` adds: what is drawn says which role it plays
- * (`style: "ink"`), not which colour it has.
+ * An unstyled Vega-Lite specification. Marks name their role (`style: "ink"`) rather than a color, and `style/theme.ts`
+ * supplies the appearance.
  */
 export type Chart = Readonly<Record<string, unknown>> & { readonly title: Title };
 
@@ -11,27 +11,30 @@ interface Title {
   readonly subtitle?: readonly string[];
 }
 
-/** How wide a chart is at most, in pixels: it is printed on a page as it is, its letters no smaller. */
+/** The maximum chart width, in pixels, at which a chart prints on a page without its text being scaled down. */
 export const WIDTH = 680;
 
-/** Sizes of letters, in pixels. */
+/** Font sizes, in pixels. */
 export const SMALL = 12;
 export const LARGE = 15;
 
-/** A title and what stands below it, in as many lines as they need. */
+/** Creates a chart title and optional subtitle, each wrapped to the chart width. */
 export function titled(text: string, subtitle?: string): Title {
   const title = { text: linesWithin(text, WIDTH, LARGE, true) };
   return subtitle === undefined ? title : { ...title, subtitle: linesWithin(subtitle, WIDTH, SMALL) };
 }
 
-/** A layer of a chart: what is drawn, how, and where it stands. */
+/** Creates a Vega-Lite layer from its data, mark and encoding. */
 export const layer = (values: readonly object[], mark: string | object, encoding: object) => ({
   data: { values },
   mark,
   encoding,
 });
 
-/** One row after the other, in the order of `names`; to sort by them too would add nothing, and Vega fails at a row named constructor. */
+/**
+ * Creates the encoding for an axis with one row per name, in the order of `names`. An explicit sort would add nothing,
+ * and makes Vega fail on a row named "constructor".
+ */
 export const rows = (names: readonly string[]) => ({
   field: "row",
   type: "nominal",
@@ -44,7 +47,7 @@ interface Interval {
   readonly high: number;
 }
 
-/** A whisker from low to high. */
+/** Creates a layer of error bars from `low` to `high`. */
 export function intervals(values: readonly Interval[], y: object, x: object) {
   return layer(
     values.filter(({ low, high }) => high > low),
@@ -53,7 +56,7 @@ export function intervals(values: readonly Interval[], y: object, x: object) {
   );
 }
 
-/** Part of a bar: where it begins and ends on the axis, and what it is. */
+/** A named segment of a horizontal bar, with its start and end on the axis. */
 export interface Piece {
   readonly row: string;
   readonly name: string;
@@ -61,12 +64,12 @@ export interface Piece {
   readonly to: number;
 }
 
-/** Pieces below so many pixels. */
+/** Segments narrower than this many pixels are drawn without a separator. */
 const THIN = 4;
 
 /**
- * Bars made of pieces, each with its name on it where there is room: `scale` is pixels for one of the axis. Without colours they
- * keep in the background.
+ * Creates the layers for segmented bars, labeling each segment that is wide enough. `scale` is the number of pixels per
+ * axis unit. Without `color`, the bars are muted.
  */
 export function pieces(values: readonly Piece[], y: object, x: object, scale: number, colour?: object) {
   const isThin = ({ from, to }: Piece) => (to - from) * scale < THIN;
@@ -79,7 +82,7 @@ export function pieces(values: readonly Piece[], y: object, x: object, scale: nu
       { type: "bar", style: ["piece", ...quiet] },
       encoding,
     ),
-    // What is short is seen all the same: nothing parts it from its neighbours, and it is a pixel wide.
+    // Thin segments stay visible: they have no separator and are at least one pixel wide.
     layer(
       values.filter(isThin).map((piece) => ({ ...piece, to: Math.max(piece.to, piece.from + 1 / scale) })),
       { type: "bar", style: quiet },
@@ -93,16 +96,16 @@ export function pieces(values: readonly Piece[], y: object, x: object, scale: nu
   ];
 }
 
-/** Words to the right of the plot, one a row. */
+/** Creates a layer with one label per row, to the right of the plot. */
 export function words(values: readonly { readonly row: string; readonly text: string }[], y: object, width: number) {
   return layer(values, { type: "text", align: "left" }, { y, x: { value: width + 10 }, text: { field: "text" } });
 }
 
-/** The room that the widest of some texts takes, in pixels. */
+/** Returns the width of the widest of `texts` in the small font, in pixels. */
 export const roomFor = (texts: readonly string[]): number =>
   Math.ceil(Math.max(0, ...texts.map((text) => textWidth(text, SMALL))));
 
-/** Parts of a picture that has no axes; pixels from its upper left corner. */
+/** A rectangle in a diagram without axes. Coordinates are in pixels from the top left corner. */
 export interface Box {
   readonly left: number;
   readonly top: number;
@@ -121,13 +124,13 @@ interface Words {
   readonly text: string;
 }
 
-/** One kind of parts after the other: what comes later lies on top. */
+/** A group of diagram shapes of one kind. Later groups are drawn on top of earlier ones. */
 export type Parts =
   | { readonly boxes: readonly Box[]; readonly mark: object }
   | { readonly lines: readonly Line[]; readonly mark: object }
   | { readonly words: readonly Words[]; readonly mark?: object };
 
-/** A picture of boxes, lines and words in their places. */
+/** Creates a diagram of boxes, lines and labels at fixed pixel positions. */
 export function drawing(width: number, height: number, parts: readonly Parts[]) {
   const scaled = (field: string, domain: number[]) => ({
     field,

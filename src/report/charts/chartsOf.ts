@@ -24,10 +24,10 @@ import {
 import { stackChart } from "./stack.js";
 import { sweepChart } from "./sweep.js";
 
-/** The charts of an answer by name; the first one is what it is mostly about. */
+/** The charts of a result, by name. The first is the main one. */
 export type Charts = ReadonlyMap<string, Chart>;
 
-/** Those of `run` and `solve`: as many as the answer has figures for. */
+/** Creates the charts of `run` and `solve`, omitting those for which the result has no data. */
 export function chartsOfResult(result: Result): Charts {
   const { insight, layout, siteFailover, checkpoints } = result;
   return charts({
@@ -41,7 +41,7 @@ export function chartsOfResult(result: Result): Charts {
   });
 }
 
-/** Those of `run` and `solve` about services that depend on one another. */
+/** Creates the charts of `run` and `solve` for a stack of dependent services. */
 export const chartsOfStack = (result: StackResult): Charts =>
   charts({
     services: stackChart(result),
@@ -54,7 +54,7 @@ const ofOutages = (result: Result | StackResult) => ({
   years: result.yearlyDowntime && yearsChart(result.yearlyDowntime),
 });
 
-/** Those of `compare`; the forecast is that of the design that does best in production. */
+/** Creates the charts of `compare`. The forecast chart shows the design that does best in production. */
 export function chartsOfComparison(comparison: Compared): Charts {
   const [best] = rankDesigns(rowsOf(comparison));
   return charts({
@@ -64,7 +64,7 @@ export function chartsOfComparison(comparison: Compared): Charts {
   });
 }
 
-/** Those of `plan`; levers of the advice. */
+/** Creates the charts of `plan`. The sensitivity chart shows the recommended design. */
 export function chartsOfPlan(plan: Plan): Charts {
   const insight = plan.recommendation?.insight;
   return charts({ front: frontChart(plan), levers: insight && insight.sensitivity.length > 0 && leversChart(insight) });
@@ -76,7 +76,7 @@ export const chartsOfFit = (fit: Fit): Charts => charts({ months: monthsChart(fi
 
 export const chartsOfSweep = (sweep: Sweep): Charts => charts({ sweep: sweepChart(sweep) });
 
-/** Those of a drill, on a cluster or on a platform. */
+/** Creates the charts of a drill on a cluster or on a platform. */
 export const chartsOfDrill = (result: ExperimentResult | DrillResult): Charts =>
   charts("lanes" in result ? { timeline: timelineChart(result) } : { recovery: recoveryChart(result) });
 

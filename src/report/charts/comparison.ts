@@ -26,7 +26,10 @@ import { formatDowntime, timeAxis, within } from "./style/time.js";
 const ROW = { step: 28 };
 const SHARES = 180;
 
-/** Downtime a year of one service of each design, with its interval; beside it the phases that make it up. */
+/**
+ * Creates a chart of each design's annual downtime per service, with confidence intervals, next to its breakdown by
+ * phase.
+ */
 export function downtimeChart({ results }: Pick<Comparison, "results">): Chart {
   const names = contenderNames(results);
   const told = results.map((result, i) => ({
@@ -70,10 +73,10 @@ function sizes(results: readonly Result[], names: string[], told: { row: string;
   };
 }
 
-/** Shares that nobody could see. */
+/** Shares narrower than half a pixel are not drawn. */
 const LEAST = 0.5 / SHARES;
 
-/** The phases of the downtime, side by side. */
+/** Lists the phases of a design's downtime as consecutive bar segments. */
 function phasesOf({ downtimeByPhase }: Result, row: string): Piece[] {
   const found = causeShares(downtimeByPhase).filter(({ share }) => share > LEAST);
   let to = 0;
@@ -95,7 +98,7 @@ function shares(parts: readonly Piece[], names: string[]) {
 
 const KINDS = ["infrastructure", "outages"];
 
-/** A comparison, or just a list of results, each of which is then taken to be bought once. */
+/** A comparison, or only a list of results, in which case each design counts as bought once. */
 export type Compared = Pick<Comparison, "results"> & Partial<Pick<Comparison, "purchases" | "unit">>;
 
 interface CostRow {
@@ -103,7 +106,10 @@ interface CostRow {
   readonly cost: Purchase["cost"];
 }
 
-/** Lists each design as often as it must be bought for the same work. Alternatives that carry less work are left out. */
+/**
+ * Lists the cost of each design, multiplied by the copies needed for the same workload. Omits alternatives that carry a
+ * smaller workload.
+ */
 function listCostRows({ results, purchases }: Compared): CostRow[] {
   if (!purchases) return contenderNames(results).map((row, i) => ({ row, cost: results[i]!.cost }));
   const bought = purchases.filter(({ alternative }) => !alternative);
@@ -111,7 +117,10 @@ function listCostRows({ results, purchases }: Compared): CostRow[] {
   return bought.map(({ copies, cost }, i) => ({ row: `${copies > 1 ? `${copies} × ` : ""}${names[i]}`, cost }));
 }
 
-/** Draws the annual cost of each design for the same work: infrastructure, and outages if downtime has a price. */
+/**
+ * Creates a chart of each design's annual cost for the same workload: infrastructure, plus outages if downtime has a
+ * price.
+ */
 export function costChart(comparison: Compared): Chart {
   const costs = listCostRows(comparison);
 
@@ -159,16 +168,19 @@ function costsOf({ row, cost }: CostRow): Piece[] {
   return lost > 0 ? [bought, { row, name: KINDS[1]!, from: infrastructure, to: infrastructure + lost }] : [bought];
 }
 
-/** Names take no more than so many pixels. */
+/** The maximum width of a design's label, in pixels. */
 const WIDEST = 190;
 
-/** What the rows of a comparison are called: the architecture; where some are alike their titles, or else what tells them apart. */
+/**
+ * Returns a distinct label for each compared design: its architecture or, if architectures repeat, its scenario title
+ * or else its node count.
+ */
 export function contenderNames(results: readonly Result[]): string[] {
   const differ = (key: "architecture" | "scenario") => new Set(results.map((one) => one[key])).size === results.length;
   const isTitled = !differ("architecture") && differ("scenario");
   const full = results.map((result, i) => (isTitled ? result.scenario : nameOf(results, result, i)));
   const short = full.map((name) => shortened(name, WIDEST, SMALL));
-  // What is no longer told apart when it is cut gets its number.
+  // Labels that become identical when truncated are numbered.
   return short.map((name, i) => (short.indexOf(name) === short.lastIndexOf(name) ? name : `${i + 1}. ${name}`));
 }
 

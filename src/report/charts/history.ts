@@ -6,7 +6,7 @@ import { BLUE } from "./style/theme.js";
 
 const MOST = 36;
 
-/** The share of each month that was down, beside that of the whole period. */
+/** Creates a chart of the unavailability in each month of an outage history, with a line for the whole period. */
 export function monthsChart(fit: Fit): Chart {
   const values = fit.months.slice(-MOST).map(({ month, outages, availability: { mean } }) => ({
     row: month,

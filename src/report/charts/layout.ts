@@ -5,26 +5,29 @@ import { COLOURS } from "./style/theme.js";
 
 const ROOM = WIDTH - 20;
 const PAD = 10;
-/** Height of the name of a place. */
+/** The height of a failure domain's label, in pixels. */
 const HEAD = 24;
-/** A node, and how many stand abreast; of more than so many in a place only their number is told. */
+/**
+ * The size of a node in pixels, the number of nodes per row, and the number above which a failure domain shows only a
+ * node count.
+ */
 const [NODE, BREADTH, ABREAST, MOST_NODES] = [26, 38, 6, 24];
-/** Between places; where lines join them, what is said of a line has room there. */
+/** The gap between failure domains, in pixels. It is wider where links join them, to fit the links' labels. */
 const [GAP, LINED_GAP] = [14, 76];
 
 interface Named extends Box {
   readonly text: string;
 }
 
-/** Something with its size, which can be put somewhere. */
+/** A diagram element that knows its size and can be positioned later. */
 interface Block {
   readonly width: number;
   readonly height: number;
-  /** Puts it with its upper left corner there. */
+  /** Positions the block's top left corner. */
   put(left: number, top: number): void;
 }
 
-/** Where the nodes stand: sites, rooms and racks within one another, and the lines that join them. */
+/** Creates a diagram of where the nodes are: nested sites, rooms and racks, and the network links between them. */
 export function layoutChart({ understood }: Pick<Result, "understood">, layout: Layout): Chart {
   const places = new Map<string, Named>();
   const nodes: Named[] = [];
@@ -89,7 +92,7 @@ export function layoutChart({ understood }: Pick<Result, "understood">, layout: 
   };
 }
 
-/** Blocks side by side, and on below where there is no more room. */
+/** Lays out blocks from left to right, wrapping to a new row at `maxWidth`. */
 function flowing(blocks: readonly Block[], room: number, gap: number): Block {
   const at: { readonly block: Block; readonly left: number; readonly top: number }[] = [];
   let [left, top, width, height] = [0, 0, 0, 0];
@@ -109,8 +112,8 @@ function flowing(blocks: readonly Block[], room: number, gap: number): Block {
 type Point = readonly [number, number];
 
 /**
- * The corners of a line between two places: from side to side, or from below one to above the other; where others are in the way,
- * below all of them.
+ * Returns the corner points of a link between two failure domains. It runs side to side or bottom to top, or below all
+ * boxes if others are in the way.
  */
 function between(a: Box, b: Box, others: readonly Box[], below: number): Point[] {
   const [first, second] = a.left <= b.left ? [a, b] : [b, a];
@@ -140,7 +143,7 @@ function between(a: Box, b: Box, others: readonly Box[], below: number): Point[]
   ];
 }
 
-/** With what it is, where its name does not say so. */
+/** Returns a failure domain's name, adding its kind if the name does not include it. */
 function nameOf({ name, kind, first, last }: Place): string {
   const more = [...(name.includes(kind) ? [] : [kind]), ...(last < first ? ["no nodes"] : [])];
   return more.length === 0 ? name : `${name} (${more.join(", ")})`;

@@ -10,17 +10,17 @@ import { shortened } from "./style/textWidth.js";
 import { COLOURS } from "./style/theme.js";
 import { formatDowntime, timeAxis } from "./style/time.js";
 
-/** The answer of `plan`. */
+/** The result of `plan`. */
 export type Plan = Filled<typeof planSchema>;
 
 const [PLOT, HEIGHT] = [WIDTH - 80, 320];
 const KINDS = ["recommended", "would do", "would not do, or unclear"];
-/** Rows of the key: a front may have dozens of candidates that hardly differ. */
+/** The maximum number of legend rows. A Pareto front can have dozens of nearly identical candidates. */
 const MOST_KEYS = 14;
 
 /**
- * What each candidate costs to buy and how long it is down: on the line nothing is both cheaper and less down, and a key
- * names what is there. Without any downtime in the model a candidate lies on the lower edge.
+ * Creates a scatter plot of each candidate's infrastructure cost against its downtime. A line joins the Pareto front,
+ * and a legend names the candidates on it. A candidate with no modeled downtime lies on the bottom edge.
  */
 export function frontChart({ scenario, currency, candidates, pareto, recommendation }: Plan): Chart {
   const chosen = recommendation?.candidate.id;
@@ -88,7 +88,7 @@ const keyOf = (
   currency: string,
 ) => [text, id, `${sum(infrastructure, currency)} a year`, `${label} down`];
 
-/** Where the columns of a key begin, and how wide a name may be, in pixels. */
+/** The x positions of the legend's columns, in pixels. */
 const COLUMNS = [0, 30, 350, 480];
 const WIDEST = 310;
 const LINE = 18;
@@ -107,12 +107,15 @@ function table(lines: readonly (readonly string[])[], bold: number) {
   ]);
 }
 
-/** What of the answer of `capacity` is drawn. */
+/** The fields of a `capacity` result that its chart needs. */
 export type Growth = Pick<Filled<typeof capacitySchema>, "scenario" | "horizon" | "steps">;
 
 const COUNTS = ["must serve", "to have", "to lose a zone"];
 
-/** Nodes over the years: those that must serve, those to have with their spares, and those that carry everything without a zone. */
+/**
+ * Creates a chart of node counts over the years: those needed to serve the load, the total with spares, and the total
+ * needed to survive the loss of a zone.
+ */
 export function growthChart({ scenario, horizon, steps }: Growth): Chart {
   const values = [...steps, { ...steps.at(-1)!, after: horizon }].flatMap(({ after, need, nodes, withoutZone }) => {
     const counts = withoutZone === null ? [need, nodes] : [need, nodes, withoutZone];
@@ -135,7 +138,7 @@ export function growthChart({ scenario, horizon, steps }: Growth): Chart {
       x: { field: "year", type: "quantitative", title: "years from now", scale: { nice: false } },
       y: { field: "count", type: "quantitative", title: "nodes", axis: { grid: true, tickMinStep: 1, format: "d" } },
       color: encodeCategory("kind", domain, range),
-      // Lines may lie on one another: both are seen, without colour too.
+      // Lines can coincide; distinct dash patterns keep each visible, even without color.
       strokeDash: encodeCategory("kind", domain, dashes),
     },
   };

@@ -38,7 +38,10 @@ import { shortened } from "./style/textWidth.js";
 import { BLUE, COLOURS } from "./style/theme.js";
 import { timeAxis, timeUnitFor } from "./style/time.js";
 
-/** Why one cluster is down, by phase and by the fault that began it, with intervals; the downtime of its services is added up. */
+/**
+ * Creates a chart of a cluster's downtime by phase and by initiating fault, with confidence intervals. The downtime of
+ * its services is summed.
+ */
 export function causesChart(result: Result): Chart {
   const { architecture, understood, downtimeByPhase, downtimeByOrigin, perService } = result;
   const title = titled("What the downtime comes from", `${architecture}: ${understood}`);
@@ -49,7 +52,7 @@ export function causesChart(result: Result): Chart {
   return drawCauses(title, kinds, perService.services > 1 ? `, ${perService.services} services added up` : "");
 }
 
-/** Draws the causes of the downtime in production, of one service. */
+/** Creates a chart of the causes of one service's downtime in production. */
 export function drawForecast(result: Forecasted, forecast: Forecast, design = result.understood): Chart {
   const title = titled(
     "What the downtime in production comes from",
@@ -65,7 +68,7 @@ export function drawForecast(result: Forecasted, forecast: Forecast, design = re
   return drawCauses(title, causes.length > 0 ? [{ name: "", causes }] : [], formatScope(result) && ", per service");
 }
 
-/** A bar of a chart of causes, in seconds per year, with its interval and its label. */
+/** One bar of a causes chart, in seconds per year, with its confidence interval and label. */
 interface CauseBar {
   readonly row: string;
   readonly mean: number;
@@ -74,7 +77,10 @@ interface CauseBar {
   readonly text: string;
 }
 
-/** Draws panels of causes on one scale. @param axisNote follows the unit in the title of the axis. */
+/**
+ * Draws panels of causes on a common scale.
+ * @param axisNote text that follows the unit in the axis title.
+ */
 function drawCauses(
   title: Chart["title"],
   kinds: readonly { readonly name: string; readonly causes: readonly CauseBar[] }[],
@@ -111,7 +117,7 @@ function drawCauses(
   return { title, spacing: 14, vconcat: kinds.map(panel) };
 }
 
-/** Causes that matter; the others are told by `--details`. */
+/** Causes with a smaller share of the downtime appear only with `--details`. */
 const LEAST_SHARE = 0.002;
 
 function drawn(causes: Readonly<Record<string, Estimate>>) {
@@ -126,14 +132,14 @@ function drawn(causes: Readonly<Record<string, Estimate>>) {
     }));
 }
 
-/** In the place of a chart that has nothing to show. */
+/** Returns a text to show in place of a chart that has no data. */
 function nothing(text: string) {
   return { width: 480, height: 40, data: { values: [{ text }] }, mark: "text", encoding: { text: { field: "text" } } };
 }
 
 type Times = Pick<Result, "outageDuration" | "rto"> & Partial<Pick<Result, "timeToDetect" | "timeToRecover">>;
 
-/** How long outages last, and what of it is detection and recovery; the recovery time objective is marked. */
+/** Creates a chart of the quantiles of outage duration, time to detect and time to recover, with the RTO marked. */
 export function outagesChart({ timeToDetect = null, timeToRecover = null, outageDuration, rto }: Times): Chart {
   const told = { "to detect": timeToDetect, "to recover": timeToRecover, "the outage": outageDuration };
   const values = Object.entries(told).flatMap(([row, times]) => (times ? [rowOf(row, times)] : []));
@@ -172,7 +178,7 @@ function rowOf(row: string, { p5, p50, p95, p99, max }: Quantiles) {
   return { row, p5: at(p5), p50: half, p95: at(p95), p99: at(p99), max, text: `half within ${formatDuration(half)}` };
 }
 
-/** The objective as a line from top to bottom, its name above; `unit` is the seconds in one of the axis. */
+/** Creates a vertical line for the RTO, with a label above it. `unit` is the number of seconds per axis unit. */
 function objectiveAt(seconds: number, x: object, unit = 1) {
   const values = [{ at: seconds / unit, text: `RTO ${formatDuration(seconds)}` }];
   const at = { ...x, field: "at" };
@@ -182,7 +188,7 @@ function objectiveAt(seconds: number, x: object, unit = 1) {
   ];
 }
 
-/** How bad a single year can be: the share of years that have more downtime than so much. */
+/** Creates a chart of how bad a single year can be: the fraction of years whose downtime exceeds each threshold. */
 export function yearsChart({ without, within }: YearlyDowntime): Chart {
   const limits = within.toSorted((a, b) => a.seconds - b.seconds);
   const values = [
@@ -205,25 +211,33 @@ export function yearsChart({ without, within }: YearlyDowntime): Chart {
   };
 }
 
-/** Of what was seen in every year, or in none, only a bound is known: the bar reaches as far as it surely does. */
+/**
+ * Builds the bar for a probability. For an event observed in every year or in none, only a bound is known, and the bar
+ * extends to the lower bound.
+ */
 const barOf = (row: string, estimate: Estimate) => {
   const { mean, low } = estimate;
   return { row, ...estimate, mean: mean ?? (low > 0 ? low : null), text: brief(estimate) };
 };
 
-/** Without the interval, which is drawn. */
+/** Formats a probability without its confidence interval, which is drawn as an error bar. */
 function brief({ mean, low, high }: Estimate): string {
   if (mean === null && low > 0) return `at least ${Number((100 * low).toPrecision(3))} %`;
   if (mean === null) return `at most ${Number((100 * high).toPrecision(2))} %`;
   return mean === 0 ? "none" : `${Number((100 * mean).toPrecision(3))} %`;
 }
 
-/** Bars shown, and the least change of one that is: the others hardly matter. */
+/**
+ * The maximum number of bars in the sensitivity chart. Parameters with an elasticity below `MIN_CHANGE` are omitted.
+ */
 const SHOWN = 12;
 const LEAST_CHANGE = 0.005;
 const WIDEST = 260;
 
-/** What moves the downtime most, as a tornado: by how many per cent, if a time or a share of the model grows by one. */
+/**
+ * Creates a tornado chart of elasticities: the percent change in downtime when a duration or probability in the model
+ * grows by 1%.
+ */
 export function leversChart({ sensitivity }: Insight): Chart {
   const values = sensitivity
     .filter(({ elasticity }) => Math.abs(elasticity) >= LEAST_CHANGE)
@@ -256,7 +270,10 @@ const POINTS = [
   ["p99", 0.99],
 ] as const;
 
-/** Where the time of a site failover goes: how surely each step is done by when, the steps before it included. */
+/**
+ * Creates a chart of a site failover's steps: for each, the probability that it and all earlier steps have finished by
+ * a given time.
+ */
 export function siteFailoverChart(
   steps: readonly StepDone[],
   rto: Result["rto"],
@@ -273,7 +290,7 @@ export function siteFailoverChart(
   );
   const site = layout?.places.find(({ within, first, last }) => within === null && last >= first);
   const ofSite = rto?.byClass?.[DISRUPTION_OF[(site?.kind ?? "region") as DomainKind]];
-  // The axis starts at the loss of the site, so an RTO that starts at the declaration has no place on it.
+  // The axis starts at the loss of the site, so an RTO measured from the declaration cannot be marked on it.
   const objective = rto?.from === "disruption" ? (ofSite?.objective ?? rto.objective) : null;
   const most = Math.max(...values.map(({ at }) => at));
   const x = {
@@ -312,7 +329,10 @@ export function siteFailoverChart(
   };
 }
 
-/** What a job keeps of its work, by the time from one checkpoint to the next; what is asked for and what would be best. */
+/**
+ * Creates a chart of the fraction of a job's running time that is useful work, by checkpoint interval. The requested
+ * and the optimal interval are marked.
+ */
 export function checkpointsChart({ asked, best, curve }: CheckpointCurve): Chart {
   const points = [
     { ...best, text: `best: ${formatDuration(best.every)}, ${percent(best.kept)}`, place: { dy: -12 } },
@@ -349,7 +369,7 @@ export function checkpointsChart({ asked, best, curve }: CheckpointCurve): Chart
   };
 }
 
-/** Below the curve, on the side of its top. */
+/** Positions a label below the curve, on the side facing its peak. */
 const below = (asked: { readonly every: number }, best: { readonly every: number }) => ({
   dy: 18,
   align: asked.every > best.every ? "right" : "left",

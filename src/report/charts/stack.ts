@@ -18,24 +18,29 @@ import { formatDowntime } from "./style/time.js";
 
 const ROOM = WIDTH - 20;
 const [HEIGHT, GAP, WIDEST] = [52, 44, 170];
-/** Where the first row begins: above it stand the users. */
+/** The y position of the first row of services, in pixels. The users are drawn above it. */
 const TOP = 44;
-/** Lines pass a box at so many pixels. */
+/** The distance at which lines pass a box, in pixels. */
 const CLEAR = 7;
-/** Boxes side by side. */
+/** The maximum number of boxes in a row. */
 const ABREAST = 5;
-/** Among more boxes nobody follows a line: bars are drawn instead. */
+/**
+ * With more than `MAX_BOXES` services the lines are impossible to follow, so a chart of `MAX_BARS` bars is drawn
+ * instead.
+ */
 const [MOST_BOXES, BARS] = [50, 20];
 
 interface Box extends Edges {
   readonly name: string;
-  /** Its middle. */
+  /** The horizontal center. */
   readonly x: number;
 }
 
 type Services = StackResult["services"];
 
-/** Services from what users see down to what all stands on; what takes all of it down alone is framed. */
+/**
+ * Creates a dependency diagram of a stack, with user-facing services at the top. Single points of failure are framed.
+ */
 export function stackChart({ scenario, services, singlePoints, seen, downtimePerYear }: StackResult): Chart {
   if (Object.keys(services).length > MOST_BOXES) return mostFelt(scenario, services);
   const grid = rowsOf(services, seen).map((names, row) => names.map((name, i) => boxOf(name, row, i, names.length)));
@@ -75,7 +80,7 @@ export function stackChart({ scenario, services, singlePoints, seen, downtimePer
   };
 }
 
-/** A bar for each of the services that cost users most. */
+/** Creates a bar chart of the services that cause users the most downtime. */
 function mostFelt(scenario: string, services: Services): Chart {
   const all = Object.entries(services).sort(([, a], [, b]) => b.wouldSave - a.wouldSave);
   const bars = all.slice(0, BARS).map(([name, { wouldSave }], i) => ({
@@ -94,7 +99,7 @@ function mostFelt(scenario: string, services: Services): Chart {
   };
 }
 
-/** How long it is down by itself, and how many of others are enough for it. */
+/** Describes a service's own downtime, and how many of its redundant dependencies it needs. */
 function toldOf({ own, dependsOn }: ServiceResult): string {
   const down = own ? [formatDowntime(own.downtimePerYear)] : [];
   const some = dependsOn.filter(({ of, need }) => need < of.length);
@@ -110,7 +115,10 @@ function boxOf(name: string, row: number, i: number, count: number): Box {
 
 const upper = ({ x, top }: Box) => [x, top] as const;
 
-/** From a service down to one that it depends on; between the boxes of rows in between, so that no line seems to end there. */
+/**
+ * Routes a line from a service down to a dependency. It passes between the boxes of intermediate rows, so that it does
+ * not appear to end at one.
+ */
 function path(from: Box, to: Box, grid: readonly (readonly Box[])[]): Line[] {
   const points: (readonly [number, number])[] = [[from.x, from.bottom]];
   for (const row of grid) {
@@ -124,7 +132,7 @@ function path(from: Box, to: Box, grid: readonly (readonly Box[])[]): Line[] {
   return points.slice(1).map((point, i) => ({ from: points[i]!, to: point }));
 }
 
-/** Each service below all that depend on it; long rows are broken. */
+/** Arranges services in rows, each below all that depend on it. Long rows wrap. */
 function rowsOf(services: Services, seen: readonly string[]): string[][] {
   const depth = new Map<string, number>();
   const sink = (name: string, to: number) => {

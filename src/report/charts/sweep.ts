@@ -6,12 +6,12 @@ import { type Chart, layer, roomFor, titled, WIDTH } from "./chart.js";
 import { COLOURS } from "./style/theme.js";
 import { timeAxis, within } from "./style/time.js";
 
-/** Values along the axis that have room for a dot and a tick each. */
+/** The maximum number of axis values that each get a dot and a tick. */
 const DOTS = 50;
 
 /**
- * Downtime a year of one service by the first thing that is varied: a
- * line for each combination of the others, in the band of its interval.
+ * Creates a chart of annual downtime per service against the first varied parameter, with one line and confidence band
+ * for each combination of the others.
  */
 export function sweepChart(sweep: Sweep): Chart {
   const { vary } = sweep;
@@ -26,7 +26,7 @@ export function sweepChart(sweep: Sweep): Chart {
   const drawn = within(domain, found);
   const lines = [...new Set(drawn.map(({ line }) => line))];
   const isDense = values.length > DOTS;
-  // Vega-Lite makes one nested expression of a list to sort by, which overflows the stack where it is long.
+  // Vega-Lite compiles a sort list into one nested expression, which overflows the stack if the list is long.
   const order = isDense ? { scale: { domain: values } } : { sort: values };
   const axis = { labelAngle: 0, ...(isDense && { values: spread(values, 5) }) };
   const x = { field: "x", type: "ordinal", ...order, title: name, axis };
@@ -64,7 +64,7 @@ export function sweepChart(sweep: Sweep): Chart {
   };
 }
 
-/** Names of the lines, from the one that is down least on average. */
+/** Returns the names of the series in order of increasing mean downtime. */
 function byDowntime(points: readonly (Estimate & { readonly line: string })[]): string[] {
   const lines = new Map<string, { sum: number; count: number }>();
   for (const { line, mean } of points) {
@@ -74,7 +74,7 @@ function byDowntime(points: readonly (Estimate & { readonly line: string })[]): 
   return [...lines].sort(([, a], [, b]) => a.sum / a.count - b.sum / b.count).map(([line]) => line);
 }
 
-/** So many at most, evenly from the first to the last. */
+/** Picks at most `max` evenly spaced items, including the first and the last. */
 const spread = (all: readonly string[], most: number): readonly string[] =>
   all.length <= most
     ? all

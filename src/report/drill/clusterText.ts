@@ -12,16 +12,19 @@ import { warningsText } from "../run/verdictText.js";
 import { standingLines, storyLines } from "./storyText.js";
 import { briefThresholds, thresholdsText } from "./thresholdsText.js";
 
-/** What turns the story: everything else is behind --details. */
+/** The event kinds shown in the summary. Other events appear only with `--details`. */
 const TURNS = ["fault", "partition", "declared", "suspected", "takeover", "restored", "split-brain", "service", "over"];
 const MOST_TURNS = 7;
 const FAULTS = 3;
-/** A width at which no reason is broken. */
+/** A width large enough that no line wraps. */
 const ENDLESS = 10_000;
-/** Lines of a story, and faults, that are told whole. */
+/** The maximum number of events, and of faults, in the detailed output. */
 const MOST_LINES = 60;
 
-/** An experiment on a cluster in what a person reads in ten seconds: what struck, what was asked, how it went, what users felt. */
+/**
+ * Formats the one-screen summary of an experiment on a cluster: the injected faults, the thresholds, the key events and
+ * the effect on users.
+ */
 export const briefExperiment = inBrief<ExperimentResult>((result, paint, width) => {
   const faults = faultTexts(result);
   const head = [
@@ -41,7 +44,10 @@ export const briefExperiment = inBrief<ExperimentResult>((result, paint, width) 
   return { head, warnings: result.warnings ?? [], body };
 }, "the whole story, requests phase by phase, all quantiles, assumptions");
 
-/** The same whole: thresholds, the first playing told, faults, requests, distributions, grounds. */
+/**
+ * Formats the detailed output of an experiment on a cluster: thresholds, the first trial's event log, faults, requests,
+ * distributions and assumptions.
+ */
 export const experimentText = inSections<ExperimentResult>(
   (result, paint, width) => [...wrapped(result.scenario, width), paint.bold(playedText(result)), ...faultTexts(result)],
   ({ warnings = [] }, paint, width) => warningsText({ warnings }, paint, width),
@@ -68,7 +74,7 @@ const faultTexts = ({ experiment }: ExperimentResult): string[] =>
     ({ at, kind, target, told }) => `  at ${formatDuration(at)}: ${kind} ${target}${told === "" ? "" : `, ${told}`}`,
   );
 
-/** The turns of the first playing, a line each. */
+/** Formats the key events of the first trial, one per line. */
 function turns({ timeline }: ExperimentResult, width: number): string[] {
   const told = timeline.filter(({ what }) => TURNS.includes(what));
   const lines = storyLines(told.slice(0, MOST_TURNS), ENDLESS).map((line) => cut(line, width));
@@ -88,7 +94,7 @@ function timeline({ status, timeline, trials }: ExperimentResult, paint: Paint, 
   ];
 }
 
-/** When what struck whom, and how soon it was detected and recovered from. */
+/** Builds a table of the injected faults: time, kind, target, time to detect and time to recover. */
 export function faultRows(faults: ExperimentResult["faults"]): string[][] {
   const after = (time: number | null, none: string) => (time === null ? none : formatDuration(time));
   const rows = faults
@@ -109,7 +115,10 @@ const LATENCIES = ["mean", "p50", "p95", "p99"] as const;
 const seconds = (time: number): string => grouped(time.toFixed(1));
 const percent = (share: number): string => (share === 0 ? "none" : formatShare(share).replace("%", " %"));
 
-/** What requests felt before the first fault, until the last recovery, and after it. */
+/**
+ * Builds a table of error rate and latency in three phases: before the first fault, until the last recovery, and
+ * afterward.
+ */
 export function phaseRows({ phases, latency }: ExperimentResult): string[][] {
   const rows = phases.map(({ phase, from, to, errorRate, latency }) => [
     PHASES[phase],
@@ -120,7 +129,7 @@ export function phaseRows({ phases, latency }: ExperimentResult): string[][] {
   return [["", "", "failed", ...(latency ? ["mean", "half within", "95 %", "99 %"] : [])], ...rows];
 }
 
-/** The same over all playings, and what is lost. */
+/** Builds the rows for error rate, availability, latency, data loss and split brain over all trials. */
 export function requestRows(result: ExperimentResult): string[][] {
   const { errorRate, latency, dataLossSeconds, splitBrainSeconds } = result;
   return [
@@ -152,7 +161,7 @@ function figureRows(result: ExperimentResult): string[][] {
   ];
 }
 
-/** How long it took; over several, how that is spread. */
+/** Builds the row for a duration: its value if it was observed once, otherwise its mean and p95. */
 function timesRow(name: string, times: Quantiles | null): string[][] {
   if (!times) return [];
   if (times.count === 1) return [[name, times.mean.mean === null ? "never" : formatDuration(times.mean.mean)]];

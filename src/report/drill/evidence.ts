@@ -6,20 +6,23 @@ import { published } from "../../results/json.js";
 import { metricText } from "../../scenario/drill/threshold.js";
 import { escaped } from "../format/layout.js";
 
-/** Who played what: what a drill's own result does not say. */
+/** How a drill was run: the facts for an audit record that its result does not contain. */
 export interface Circumstances {
   readonly version: string;
-  /** SHA-256 of the scenario as it was read, in hexadecimal. */
+  /** The SHA-256 hash of the scenario text as it was read, in hexadecimal. */
   readonly scenarioHash: string;
-  /** The fields that flags gave over it. */
+  /** The scenario fields that flags overrode. */
   readonly overrides: Readonly<Record<string, string>>;
-  /** The scenario itself, `{}` when flags said it all: the record needs nothing beside it. */
+  /** The scenario text, or `{}` if flags specified everything. It makes the record self-contained. */
   readonly scenarioText: string;
-  /** Date and time of the drill (ISO 8601). It takes no part in the result. */
+  /** When the drill was run (ISO 8601). It does not affect the result. */
   readonly playedAt: string;
 }
 
-/** A self-contained record of a drill for an auditor: who, what, when, the outcome, and how to play it again. */
+/**
+ * Creates a self-contained audit record of a drill: the hasim version, the scenario, the time, the outcome and how to
+ * reproduce it.
+ */
 export function evidenceOf(result: ExperimentResult | DrillResult, circumstances: Circumstances): object {
   const { version, scenarioHash, overrides, scenarioText, playedAt } = circumstances;
   const flags = Object.entries(overrides).map(([field, value]) => `${field} = ${value}`);
@@ -39,7 +42,7 @@ export function evidenceOf(result: ExperimentResult | DrillResult, circumstances
   };
 }
 
-/** What had to hold, in the steady state of an experiment too. */
+/** Lists all thresholds of a drill, including an experiment's steady-state thresholds. */
 export const allThresholds = (result: ExperimentResult | DrillResult): readonly ThresholdResult[] =>
   "steadyState" in result ? [...result.steadyState, ...result.thresholds] : result.thresholds;
 
@@ -58,10 +61,13 @@ const historyLine = z.object({
   latencyP99: z.number().nullable(),
 });
 
-/** One drill among those kept: seconds and shares; null what never came or was not asked. */
+/**
+ * One entry of a drill history file. Times are in seconds and rates are fractions; null means that the event never
+ * occurred or was not measured.
+ */
 export type HistoryLine = z.output<typeof historyLine>;
 
-/** What is kept of a drill. `ttd` and `ttr` are the longest. */
+/** Creates the history entry for a drill. `ttd` and `ttr` are the longest time to detect and time to recover. */
 export function historyOf(result: ExperimentResult | DrillResult, circumstances: Circumstances): HistoryLine {
   const { version, scenarioHash, overrides, playedAt } = circumstances;
   const finite = (value: number | null | undefined) => (value !== undefined && Number.isFinite(value) ? value : null);
@@ -82,15 +88,15 @@ export function historyOf(result: ExperimentResult | DrillResult, circumstances:
 }
 
 /**
- * A history as it was read: its drills, and the first line, from 1, that
- * is none that is known, with its version where a later program wrote it.
+ * A parsed drill history: its entries, and the number (from 1) of the first unrecognized line, with its format version
+ * if a newer hasim wrote it.
  */
 interface History {
   readonly lines: readonly HistoryLine[];
   readonly wrong?: { readonly line: number; readonly newer?: string } | undefined;
 }
 
-/** Reads a history, a JSON object a line, of this version or an earlier one. */
+/** Parses a drill history in JSON Lines format, written by this or an earlier version. */
 export function readHistory(text: string): History {
   const lines: HistoryLine[] = [];
   let wrong: History["wrong"];
@@ -107,8 +113,8 @@ export function readHistory(text: string): History {
 const anyObject = z.record(z.string(), z.unknown());
 
 /**
- * A drill as JUnit XML: a case for each threshold, under the name of what
- * was struck. No time stamp, so that the same drill gives the same bytes.
+ * Formats a drill as JUnit XML, with one test case per threshold and the drill's target as the class name. It has no
+ * timestamp, so the output is deterministic.
  */
 export function junitXml(result: ExperimentResult | DrillResult): string {
   const { scenario, thresholds } = result;

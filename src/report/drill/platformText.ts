@@ -9,14 +9,19 @@ import { cut, inBrief } from "../format/tenSeconds.js";
 import { quantileRows } from "../run/durationsText.js";
 import { briefThresholds, thresholdsText } from "./thresholdsText.js";
 
-/** Rows of the quantiles that ten seconds are not enough for. */
+/** Rows of the quantile table that the summary omits. */
 const LEFT_OUT = ["5 % within", "seen"];
-/** Lines on settings that the software uses otherwise. */
+/** The maximum number of summary lines for settings that the platform does not use as given. */
 const SETTINGS = 6;
-/** Where members are away, it is the order of events that people want to see. */
+/**
+ * The maximum number of event lines in the summary. They are shown when other members are down too, because the order
+ * of events then matters.
+ */
 const EVENTS = 7;
 
-/** A drill on a platform in what a person reads in ten seconds: what struck, what was asked, how long it takes. */
+/**
+ * Formats the one-screen summary of a drill on a platform: the injected fault, the thresholds and the recovery times.
+ */
 export const briefDrill = inBrief<DrillResult>((result, paint, width) => {
   const { scenario, platform, fault, thresholds } = result;
   const changed = settings(result, paint, width);
@@ -48,7 +53,10 @@ function briefStory(result: DrillResult, paint: Paint, width: number): string[] 
   return ["", paint.bold(`Trial ${result.typical}, of median recovery`), ...kept];
 }
 
-/** The same whole: thresholds, one trial told, the distribution of all, grounds. */
+/**
+ * Formats the detailed output of a drill on a platform: thresholds, a typical trial, the distribution over all trials,
+ * and assumptions.
+ */
 export const drillText = inSections<DrillResult>(
   (result, paint) => [result.scenario, paint.bold(askedText(result))],
   settings,
@@ -62,14 +70,14 @@ export const drillText = inSections<DrillResult>(
   playedBy,
 );
 
-/** What befalls which platform, for how long, and how often it is played. */
+/** Describes a platform drill: the platform, the fault and its duration, and the number of trials. */
 export function askedText({ platform, fault, lasts, absences, trials }: DrillResult): string {
   const long = lasts === null ? "" : ` for ${writtenDuration(lasts)}`;
   const away = absences.map(absenceText).join("");
   return `${platform}: ${FAULTS[fault] ?? fault}${long}${away}, ${grouped(String(trials.count))} trials`;
 }
 
-/** "; sentinel-3 is killed with it, for 90s". */
+/** Describes an additional member's absence, such as "; sentinel-3 is killed with it, for 90s". */
 function absenceText({ target, kind, at, lasts }: DrillResult["absences"][number]): string {
   const what = kind === "freeze" ? "freezes" : kind === "hostLoss" ? "loses its host" : "is killed";
   const when = at === 0 ? "with it" : `after ${writtenDuration(at)}`;
@@ -93,7 +101,7 @@ const FAULTS: Readonly<Record<string, string>> = {
   databaseKill: "the resource alone is killed, the cluster software beside it lives",
 };
 
-/** Above the figures, which come from what is used. */
+/** Formats the settings that are not used as given. They precede the metrics, which reflect the effective values. */
 function settings({ settingChanges }: DrillResult, paint: Paint, width: number): string[] {
   const lines = settingChanges.flatMap((change) => listed([settingChangeText(change)], width));
   return titled(paint.bold("Settings not used as given"), lines.map(paint.yellow));
@@ -119,7 +127,7 @@ function story(result: DrillResult, paint: Paint): string[] {
   ];
 }
 
-/** What happens in the typical trial, moment by moment. */
+/** Formats the events of the typical trial in order. */
 const timelineText = ({ timeline }: DrillResult): string[] =>
   columns(timeline.map(({ at, subject, detail }) => [`${at.toFixed(3)} s`, subject, detail]));
 
@@ -134,8 +142,8 @@ function distribution(result: DrillResult, paint: Paint, width: number): string[
 }
 
 /**
- * From the fault to its detection, to recovery, to its clients being
- * back, and how long the service was down where that is another matter.
+ * Builds the quantile table of the times from the fault to detection, recovery and client recovery. It adds the
+ * service's downtime if that differs from the time to recover.
  */
 export function timesTable({ timeToDetect, timeToRecover, timeToClients, serviceDown }: DrillResult): string[][] {
   const goesOn = serviceDown.mean.mean !== timeToRecover.mean.mean || serviceDown.max !== timeToRecover.max;
@@ -148,7 +156,10 @@ export function timesTable({ timeToDetect, timeToRecover, timeToClients, service
   ]);
 }
 
-/** Of a fault that ends, or is of the disk: whether it cost a failover, whom it cost how long, and what becomes of the node. */
+/**
+ * Builds the rows for the outcome of a temporary or disk fault: whether it caused a failover, who lost service and for
+ * how long, and what happens to the node.
+ */
 export function outcomeRows(result: DrillResult): [about: string, text: string][] {
   const { lasts, reaction, affected, oldLeader, timeToClients, clientsNotBack, unharmed, trials } = result;
   const splitBrain: [string, string][] = result.twoWriters
@@ -183,7 +194,7 @@ const outcomeText = (result: DrillResult, width: number): string[] =>
     wrapped(about === FAILOVER ? `  ${text}` : `  ${about}: ${text}`, width, 4),
   );
 
-/** What never came in some of the trials. */
+/** Describes how many trials had no outage, no detection, no recovery or no client recovery. */
 export function neverTexts({ notDetected, notRecovered, clientsNotBack, unharmed, trials }: DrillResult): string[] {
   const told: [trials: number, text: string][] = [
     [unharmed, "the service was never down"],

@@ -6,7 +6,10 @@ import type { Trace } from "../../study/drill/trace.js";
 import { quoted } from "../format/groundsText.js";
 import { columns, inSections, wrapped } from "../format/layout.js";
 
-/** A trace for people: what everyone was doing, what happened and why, and what everyone does then. */
+/**
+ * Formats a trace for the terminal: the state of each node before, the events with their reasons, and the state
+ * afterward.
+ */
 export const traceText = inSections<Trace>(
   ({ scenario, understood, outage, at, replication }, paint) => {
     const when =
@@ -19,11 +22,11 @@ export const traceText = inSections<Trace>(
   ({ seed, replication }) => [`to replay: the same command with --seed ${quoted(seed)} --replication ${replication}`],
 );
 
-/** What nodes are doing, a line for each or for those alike. */
+/** Formats the state of the nodes, with one line per node or group of nodes in the same state. */
 export const standingLines = (standings: readonly Standing[]): string[] =>
   columns(standings.map(({ subject, detail }) => [subject, detail]));
 
-/** A line for each happening: when, what, who, and why; long reasons go on under themselves. */
+/** Formats each event as its time, kind, subject and reason. Long reasons wrap with a hanging indent. */
 export function storyLines(happenings: readonly Happening[], width: number): string[] {
   if (happenings.length === 0) return ["  nothing"];
   const time = clockFor(Math.max(...happenings.map(({ at }) => at)));
@@ -36,7 +39,9 @@ export function storyLines(happenings: readonly Happening[], width: number): str
   });
 }
 
-/** Seconds to the millisecond; in a long story hours, minutes and seconds. */
+/**
+ * Returns a formatter for event times: seconds with millisecond precision, or h:mm:ss if `longest` is an hour or more.
+ */
 function clockFor(longest: number): (time: number) => string {
   if (longest < HOUR) return (time) => grouped(time.toFixed(3));
   return (time) => {

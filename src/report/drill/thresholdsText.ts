@@ -3,10 +3,10 @@ import { metricText } from "../../scenario/drill/threshold.js";
 import { columns, type Paint } from "../format/layout.js";
 import { cut } from "../format/tenSeconds.js";
 
-/** Thresholds told one by one, the missed ones first. */
+/** The maximum number of thresholds listed individually in a summary. */
 const MOST = 6;
 
-/** Each threshold with what came out, kept or missed. */
+/** Formats each threshold with its measured value and whether it passed. */
 export const thresholdsText = (title: string, thresholds: readonly ThresholdResult[], paint: Paint): string[] =>
   thresholds.length === 0
     ? [paint.bold(title), "  none given"]
@@ -21,7 +21,7 @@ function thresholdLines(thresholds: readonly ThresholdResult[], paint: Paint, wi
   return columns(rows).map((line, i) => (thresholds[i]!.passed ? paint.green : paint.red)(cut(line, width)));
 }
 
-/** The same where each has a line and no more; those that were missed come first. */
+/** Formats thresholds for a summary, one line each, with the failed ones first. */
 export function briefThresholds(thresholds: readonly ThresholdResult[], paint: Paint, width: number): string[] {
   if (thresholds.length === 0) return [];
   const inOrder = [...thresholds].sort((a, b) => Number(a.passed) - Number(b.passed));

@@ -6,7 +6,7 @@ import type { HistoryLine } from "./evidence.js";
 
 const SHOWN = 12;
 
-/** The drills kept of one scenario, the latest last, and how the last compares with the ones before. */
+/** Formats the drill history of a scenario, latest last, and how the latest drill differs from the previous one. */
 export function trendText(lines: readonly HistoryLine[], style: Style): string {
   const paint = paintOf(style);
   const shown = lines.slice(-SHOWN);
@@ -27,7 +27,7 @@ export function trendText(lines: readonly HistoryLine[], style: Style): string {
   return `\n${[paint.bold(title), ...columns(kept), ...changes(lines)].join("\n")}\n`;
 }
 
-/** In words what the last drill changed; nothing when it is alone or all is as it was. */
+/** Describes how the latest drill differs from the previous one. Returns nothing if there is only one. */
 function changes(lines: readonly HistoryLine[]): string[] {
   const [before, last] = lines.slice(-2);
   if (!before || !last) return [];

@@ -1,4 +1,4 @@
-// The production forecasts of several designs side by side.
+// Compares the production forecasts of several designs.
 import type { Forecast } from "../../results/forecast.js";
 import type { Result } from "../../results/result.js";
 import { downOf, ofAny, type Row } from "../../results/rows.js";
@@ -11,7 +11,7 @@ import {
   formatRange,
 } from "./words.js";
 
-/** A column of something that only results with a forecast have. */
+/** Creates a table column that shows a dash for results without a forecast. */
 const createColumn = (heading: string, format: (forecast: Forecast, result: Result) => string): Column<Result> => [
   heading,
   (result) => (result.forecast ? format(result.forecast, result) : "–"),
@@ -22,13 +22,16 @@ const CLUSTER = createColumn("cluster alone", (forecast, { perService }) =>
 );
 const PRODUCTION = createColumn("in production", formatProduction);
 
-/** The columns that a table with the modeled downtime needs to show both numbers for each result. */
+/**
+ * Lists the columns to add to a table of modeled downtime so that it shows each result's downtime both for the cluster
+ * alone and in production.
+ */
 export const listMissingColumns = (results: readonly Result[]): Column<Result>[] => [
   ...(results.some(({ forecast }) => forecast?.isModeled) ? [CLUSTER] : []),
   ...(results.some(({ forecast }) => forecast?.isModeled === false) ? [PRODUCTION] : []),
 ];
 
-/** Both numbers and the range. */
+/** Table columns for the downtime of the cluster alone, the downtime in production, and its 90% range. */
 export const FORECAST_COLUMNS: readonly Column<Result>[] = [
   CLUSTER,
   PRODUCTION,
@@ -39,7 +42,7 @@ export const LARGEST_CAUSES: Column<Result> = createColumn("largest causes", (on
 
 type Design = Row & { readonly forecast: Forecast };
 
-/** The designs that have a forecast, the one with the least downtime in production first. */
+/** Returns the designs that have a forecast, in order of increasing downtime in production. */
 export function rankDesigns(rows: readonly Row[]): Design[] {
   const designs = rows.filter((row): row is Design => Boolean(row.forecast));
   return designs.sort((a, b) => getDowntime(a) - getDowntime(b));
@@ -47,11 +50,16 @@ export function rankDesigns(rows: readonly Row[]): Design[] {
 
 const getDowntime = ({ forecast }: Design): number => forecast.perService.downtimePerYear.mean;
 
-/** Ratios of downtime in production below which a choice makes no difference that two digits show, and matters little. */
+/**
+ * Ratios of production downtime below which a difference between designs is invisible at two digits, or matters little.
+ */
 const NEGLIGIBLE = 1.01;
 const SMALL = 1.25;
 
-/** Says in one sentence how much the choice between designs matters in production. Undefined unless two have a forecast. */
+/**
+ * Describes in one sentence how much the choice of design matters in production. Returns undefined unless at least two
+ * designs have a forecast.
+ */
 export function describeDifference(rows: readonly Row[]): string | undefined {
   const [best, ...others] = rankDesigns(rows);
   const worst = others.at(-1);
@@ -69,7 +77,10 @@ export function describeDifference(rows: readonly Row[]): string | undefined {
 
 const formatRatio = (ratio: number): string => String(Number(ratio.toPrecision(2)));
 
-/** The range and the largest causes of the design that does best in production, and the environment of all. */
+/**
+ * Lists the range and largest causes for the design that does best in production, followed by the environments of all
+ * designs.
+ */
 export function listContext(rows: readonly Row[]): string[] {
   const designs = rankDesigns(rows);
   const [best] = designs;
@@ -80,12 +91,12 @@ export function listContext(rows: readonly Row[]): string[] {
   ];
 }
 
-/** Names the environments of some results; undefined if none has a forecast. */
+/** Names the environments of `results`. Returns undefined if none has a forecast. */
 export function describeEnvironments(results: readonly Result[]): string | undefined {
   const environments = ofAny(results, ({ forecast }) => (forecast ? describeEnvironment(forecast) : []));
   return environments.length === 0 ? undefined : `Environment: ${environments.join(" / ")}`;
 }
 
-/** Names the targets of a result that are at risk. */
+/** Lists the names of a result's targets that are at risk in production. */
 export const listRiskNames = ({ forecast }: Pick<Result, "forecast">): string[] =>
   (forecast?.atRisk ?? []).map(({ name }) => name);

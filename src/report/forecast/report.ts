@@ -1,4 +1,4 @@
-// The production forecast in reports.
+// Builds the production forecast's parts of a report document.
 import type { Row } from "../../results/rows.js";
 import { named, sideBySide } from "../format/sideBySide.js";
 import { type Part, table } from "../html/report.js";
@@ -6,7 +6,7 @@ import { describeEnvironments, FORECAST_COLUMNS } from "./designs.js";
 import { formatFiguresHeading } from "./text.js";
 import { explainForecast, type Forecasted, listSummaryRows } from "./words.js";
 
-/** The rows with which the facts of a report begin. */
+/** Lists the forecast rows that open a report's key facts. */
 export const listForecastFacts = (result: Forecasted): string[][] =>
   result.forecast
     ? [
@@ -15,7 +15,7 @@ export const listForecastFacts = (result: Forecasted): string[][] =>
       ]
     : [];
 
-/** The section about one cluster or stack: a chart of every cause. */
+/** Builds the forecast section for one cluster or stack, with a chart of all causes. */
 export function buildForecastSection(result: Forecasted): Part[] {
   const { forecast } = result;
   if (!forecast) return [];
@@ -26,7 +26,7 @@ export function buildForecastSection(result: Forecasted): Part[] {
   ];
 }
 
-/** The section about several designs: both numbers of each. */
+/** Builds the forecast section for several designs, with each one's downtime alone and in production. */
 export function buildDesignsSection(rows: readonly Row[]): Part[] {
   const environments = describeEnvironments(rows);
   if (environments === undefined) return [];

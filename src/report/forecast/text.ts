@@ -1,4 +1,4 @@
-// The production forecast of a cluster or a stack at a terminal.
+// Formats the production forecast of a cluster or a stack for the terminal.
 
 import { roughDuration } from "../../input/units/duration.js";
 import type { Forecast } from "../../results/forecast.js";
@@ -18,7 +18,10 @@ import {
   suggestScope,
 } from "./words.js";
 
-/** Both numbers, the largest causes and the environment, in four lines at 80 columns. Nothing without a forecast. */
+/**
+ * Formats the downtime alone and in production, the largest causes and the environment, in four lines at 80 columns.
+ * Returns nothing if there is no forecast.
+ */
 export function formatSummary(result: Forecasted, paint: Paint, width: number): string[] {
   if (!result.forecast) return [];
   const rows = listSummaryRows(result, result.forecast);
@@ -30,7 +33,10 @@ export function formatSummary(result: Forecasted, paint: Paint, width: number): 
   });
 }
 
-/** A line for each target that is at risk; if there are more than `max`, their names only. Then any hint about a missed RTO. */
+/**
+ * Formats one line per target that is at risk in production, or only their names if there are more than `max`. Any hint
+ * about a missed RTO follows.
+ */
 export function formatRisks(result: Forecasted, paint: Paint, width: number, max = Number.POSITIVE_INFINITY): string[] {
   const risks = listRisks(result.forecast);
   const texts =
@@ -48,17 +54,23 @@ export const formatRisk = (text: string, paint: Paint, width: number): string[] 
     paint.yellow((i === 0 ? AT_RISK : "").padEnd(AT_RISK.length) + line),
   );
 
-/** The heading that says what a result's other figures cover, if there is a forecast to confuse them with. */
+/**
+ * Returns the heading that says whether a result's other metrics include the environment, or nothing if there is no
+ * forecast to confuse them with.
+ */
 export const formatFiguresHeading = ({ forecast }: Forecasted): string[] =>
   forecast ? [`Figures ${forecast.isModeled ? "with" : "without"} the environment:`] : [];
 
-/** The warnings of a brief answer. Its forecast takes blank lines before it takes the place of two warnings. */
+/**
+ * Selects the warnings of a summary. With a forecast, blank lines are dropped if necessary to keep room for two
+ * warnings.
+ */
 export const selectWarnings = (result: Forecasted): Pick<Brief, "warnings" | "minWarningLines"> => ({
   warnings: listWarnings(result),
   minWarningLines: result.forecast ? 4 : 1,
 });
 
-/** Every cause of the downtime in production, and how to read the forecast. */
+/** Formats all causes of downtime in production, and an explanation of the forecast. */
 export function formatCauses(result: Forecasted, paint: Paint, width: number): string[] {
   const { forecast } = result;
   if (!forecast) return [];
@@ -69,7 +81,7 @@ export function formatCauses(result: Forecasted, paint: Paint, width: number): s
   ];
 }
 
-/** A row for each cause: its name, its share and its downtime. */
+/** Lists one row per cause, with its name, share and downtime. */
 const listCauseRows = (result: Forecasted, forecast: Forecast): [string, string, string][] =>
   listCauses(forecast, nameSubject(result)).map(({ name, share, downtimePerYear }) => [
     name,
@@ -77,7 +89,7 @@ const listCauseRows = (result: Forecasted, forecast: Forecast): [string, string,
     `${roughDuration(downtimePerYear)}/year`,
   ]);
 
-/** The presets that only the forecast uses, each with its grade and source. */
+/** Formats the presets that only the forecast uses, each with its grade and source. */
 export const formatAssumptions = ({ forecast }: Forecasted, paint: Paint, width: number): string[] =>
   titled(
     paint.bold("Assumed for the production forecast"),

@@ -1,4 +1,4 @@
-// The phrases in which the terminal, reports and the page show a production forecast.
+// Phrases about a production forecast, shared by terminal output, reports and the web page.
 
 import { powerOf } from "../../input/format/digits.js";
 import { phrase } from "../../input/format/said.js";
@@ -11,16 +11,16 @@ import type { StackResult } from "../../results/stack.js";
 /** A result that can have a production forecast. */
 export type Forecasted = Result | StackResult;
 
-/** What the first of the two numbers is about. */
+/** Returns "stack" or "cluster": what a result models, apart from its environment. */
 export const nameSubject = (result: Forecasted): string => ("services" in result ? "stack" : "cluster");
 
-/** " per service" where a cluster hosts several, otherwise nothing. */
+/** Returns " per service" if a cluster hosts several services, otherwise an empty string. */
 export const formatScope = (result: Forecasted): string =>
   "perService" in result && result.perService.services > 1 ? " per service" : "";
 
 /**
- * Formats the availability that a yearly downtime leaves, with two digits of what is missing: 7.1 h is "99.919%". It is rounded down,
- * so that it never seems to reach a target that it misses.
+ * Formats the availability implied by an annual downtime, with two significant digits of unavailability: 7.1 h gives
+ * "99.919%". It rounds down, so that it never appears to reach a target that it misses.
  */
 export function formatAvailability(downtimePerYear: number): string {
   const missing = Number(((100 * downtimePerYear) / YEAR).toPrecision(9));
@@ -39,7 +39,7 @@ export const formatProduction = ({ perService }: Forecast): string => roughDurat
 
 /**
  * Formats one service's yearly downtime without the environment: "1.5 min".
- * @param modeled the result's own downtime per service, whose upper bound stands in if no outage was observed.
+ * @param modeled the result's own downtime per service, whose upper bound is shown if no outage was observed.
  */
 export function formatClusterDowntime({ clusterDowntimePerYear }: Forecast, modeled: Estimate, unit = ""): string {
   if (clusterDowntimePerYear > 0) return roughDuration(clusterDowntimePerYear) + unit;
@@ -47,7 +47,7 @@ export function formatClusterDowntime({ clusterDowntimePerYear }: Forecast, mode
   return modeled.level === 1 ? "none" : "none observed";
 }
 
-/** The first number of a result: "1.5 min/year per service (99.99972%)". */
+/** Describes the downtime without the environment: "1.5 min/year per service (99.99972%)". */
 function describeCluster(result: Forecasted, forecast: Forecast): string {
   const { downtimePerYear } = "perService" in result ? result.perService : result;
   const downtime = formatClusterDowntime(forecast, downtimePerYear, "/year");
@@ -55,7 +55,7 @@ function describeCluster(result: Forecasted, forecast: Forecast): string {
   return seconds > 0 ? `${downtime}${formatScope(result)} (${formatAvailability(seconds)})` : downtime;
 }
 
-/** The second number of a result: "7.1 h/year (99.919%), 90% range 43 min to 71 h". */
+/** Describes the downtime in production: "7.1 h/year (99.919%), 90% range 43 min to 71 h". */
 export const describeProduction = (forecast: Forecast): string =>
   `${formatProduction(forecast)}/year (${formatAvailability(forecast.perService.downtimePerYear.mean)}), 90% range ${formatRange(forecast)}`;
 
@@ -65,14 +65,17 @@ const CAUSE_NAMES: Readonly<Record<string, string>> = {
   partition: "partitions",
 };
 
-/** A cause of a forecast as users read it. */
+/** A cause of forecast downtime, with its name and share formatted for display. */
 export interface NamedCause {
   readonly name: string;
   readonly downtimePerYear: number;
   readonly share: string;
 }
 
-/** Lists the causes of a forecast, the largest first. @param subject what the scenario describes itself: a cluster or a stack. */
+/**
+ * Lists the causes of a forecast's downtime, largest first.
+ * @param subject what the scenario itself describes: "cluster" or "stack".
+ */
 export const listCauses = ({ causes }: Forecast, subject = "cluster"): NamedCause[] =>
   causes.map(({ cause, downtimePerYear, share }) => ({
     name: cause === "cluster" ? `the ${subject}` : (CAUSE_NAMES[cause] ?? phrase(cause)),
@@ -86,7 +89,7 @@ function formatPercent(share: number): string {
   return percent < 1 ? "<1%" : `${percent}%`;
 }
 
-/** "releases 35%, configuration 20%, overload 15%". */
+/** Describes a forecast's three largest causes: "releases 35%, configuration 20%, overload 15%". */
 export const describeLargestCauses = (forecast: Forecast, subject?: string): string =>
   listCauses(forecast, subject)
     .slice(0, 3)
@@ -95,13 +98,13 @@ export const describeLargestCauses = (forecast: Forecast, subject?: string): str
 
 export const nameEnvironment = ({ environment }: Forecast): string => environment.replace("-", " ");
 
-/** Says which environment a forecast is for, and how to change it if it was assumed. */
+/** Describes which environment a forecast is for, and how to change it if it was assumed. */
 export const describeEnvironment = (forecast: Forecast): string =>
   forecast.isModeled
     ? `${nameEnvironment(forecast)}, included in ${forecast.covers === "all" ? "all figures and verdicts" : "all but the RTO and RPO"}`
     : `typical ${nameEnvironment(forecast)} assumed; set with --environment`;
 
-/** Both numbers, the largest causes and the environment, each with its label. */
+/** Lists labeled rows for the downtime alone and in production, the largest causes and the environment. */
 export function listSummaryRows(result: Forecasted, forecast: Forecast): [label: string, value: string][] {
   const subject = nameSubject(result);
   return [
@@ -112,7 +115,7 @@ export function listSummaryRows(result: Forecasted, forecast: Forecast): [label:
   ];
 }
 
-/** Lists the targets that are at risk, each with what to expect instead. */
+/** Lists the targets that are at risk in production, each with the value to expect instead. */
 export const listRisks = (forecast: Forecast | null | undefined): Forecast["atRisk"] =>
   (forecast?.atRisk ?? []).map((risk) =>
     risk.name === "availability"
@@ -123,13 +126,13 @@ export const listRisks = (forecast: Forecast | null | undefined): Forecast["atRi
 export const describeRisk = ({ name, expected }: Forecast["atRisk"][number]): string =>
   `${name}: in production, expect ${expected}`;
 
-/** Says how to judge the cluster alone, if an RTO is missed that also covers the outages of the environment. */
+/** Suggests how to judge the cluster alone, if a missed RTO also covers the outages of the environment. */
 export function suggestScope({ forecast, rto }: Forecasted): string[] {
   const applies = forecast?.isModeled && forecast.covers === "all" && rto?.verdict === "missed";
   return applies ? ["The RTO also covers the environment; objectives: {covers: cluster} excludes it."] : [];
 }
 
-/** What the range means, and what the other figures of the result cover. */
+/** Explains what a forecast's range means, and whether the result's other metrics include the environment. */
 export const explainForecast = (forecast: Forecast): string =>
   `90% of real services of this design in a ${nameEnvironment(forecast)} should have a long-run downtime within the range. ${
     forecast.isModeled
@@ -137,6 +140,6 @@ export const explainForecast = (forecast: Forecast): string =>
       : "All other figures and the verdicts leave the environment out; environment: or --environment includes it. changes: and practices: describe how your team works."
   }`;
 
-/** Leaves out the warning that nothing takes all nodes at once, if a forecast shows what does. */
+/** Lists a result's warnings. The one about missing correlated failures is omitted if a forecast accounts for them. */
 export const listWarnings = ({ warnings, forecast }: Pick<Forecasted, "warnings" | "forecast">): Result["warnings"] =>
   forecast ? warnings.filter(({ code }) => code !== "no-common-cause") : warnings;

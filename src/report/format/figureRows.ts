@@ -17,7 +17,7 @@ import type { Estimate } from "../../results/result.js";
 
 const DAYS = 365.25;
 
-/** How a figure is written, by its unit. */
+/** The formatter for each metric unit. */
 const WRITTEN: Readonly<Record<Unit, (estimate: Estimate) => string>> = {
   upTime: availability,
   nines: ninesOf,
@@ -29,16 +29,16 @@ const WRITTEN: Readonly<Record<Unit, (estimate: Estimate) => string>> = {
   onceIn,
   perDay: (estimate) =>
     (estimate.mean ?? estimate.high) < 1 ? rate(times(estimate, DAYS)) : `${plain(estimate)} a day`,
-  // A queue that only grows has none.
+  // An unstable queue has no finite waiting time.
   wait: (estimate) => (estimate.mean === Number.POSITIVE_INFINITY ? "the queue only grows" : duration(estimate)),
   count,
   number: plain,
 };
 
-/** The figures of an answer, or those of one of its services. */
+/** The metrics of a result, or of one of its services. */
 type Some = Partial<Told> & Pick<Told, "unavailability" | "outagesPerYear">;
 
-/** Keys of all figures, in their order. */
+/** The keys of all metrics, in display order. */
 export const KEYS = Object.keys(FIGURES) as (keyof Told)[];
 
 function rowsOf(key: keyof Told, of: Some): readonly Row[] {
@@ -47,12 +47,15 @@ function rowsOf(key: keyof Told, of: Some): readonly Row[] {
   const { rows, words, unit }: Shown = FIGURES[key];
   if (rows) return rows(value as never, of);
   if (words === undefined || unit === undefined) return [];
-  // What is missing of an availability has more digits than the availability.
+  // An availability is formatted from the unavailability, which has more significant digits.
   const told = unit === "upTime" ? of.unavailability : (value as Estimate);
   return [unit].flat().map((one, i): Row => [i === 0 ? words : "", told, one]);
 }
 
-/** Some figures as rows: a name, and a cell for each of those that it is told of. A row without a value is a heading. */
+/**
+ * Builds table rows for the metrics `keys`: a label, then one cell per entry of `sources`. A row without a value is a
+ * heading.
+ */
 export function figureRows(keys: readonly (keyof Told)[], of: readonly Some[]): string[][] {
   const cell = ([, value, unit]: Row) => (value && unit ? WRITTEN[unit](value) : "");
   return keys.flatMap((key) => {
@@ -64,7 +67,7 @@ export function figureRows(keys: readonly (keyof Told)[], of: readonly Some[]): 
 
 const OF_ONE = KEYS.filter((key) => (FIGURES[key] as Shown).ofOne);
 
-/** The figures of one of the services of an answer, and those of all together. */
+/** Splits a result's metrics into those of a single service and those of all services combined. */
 export function ofEachAndAll(result: Told): [each: Some, all: Some] {
   const { perService } = result;
   const ofOne = Object.fromEntries(OF_ONE.map((key) => [key, result[key]]));
@@ -75,12 +78,12 @@ export function ofEachAndAll(result: Told): [each: Some, all: Some] {
   ];
 }
 
-/** Figures that are told too where several answers stand side by side. */
+/** The keys of the metrics that also appear in comparisons and sweeps. */
 export const COMPARED = KEYS.filter((key) => (FIGURES[key] as Shown).compared);
 export const nameOf = (key: keyof Told): string => (FIGURES[key] as Shown).words ?? key;
-/** A figure of one of the services of an answer, in its first unit; empty where there is none. */
+/** Formats a per-service metric of a result in its first unit. Returns an empty string if the result lacks it. */
 export const cellOf = (key: keyof Told, result: Told): string =>
   figureRows([key], [ofEachAndAll(result)[0]])[0]?.[1] ?? "";
 
-/** A figure that only some designs have, as it is written; one that nobody has described is a plain number. */
+/** Formats a design-specific metric in its unit, or as a plain number if it has no definition. */
 export const ownText = (name: string, value: Estimate): string => WRITTEN[OWN[name]?.unit ?? "number"](value);

@@ -4,10 +4,10 @@ import { YEAR } from "../../input/units/time.js";
 import type { Assumption, Result } from "../../results/result.js";
 import { listed, type Paint, titled, wrapped } from "./layout.js";
 
-/** What figures rest on. */
+/** The assumptions, omissions and notes that qualify a result's metrics. */
 export type Grounds = Pick<Result, "assumptions" | "notes"> & Partial<Pick<Result, "notModelled">>;
 
-/** Defaults with their grade and source, what is left out, and remarks. */
+/** Formats the defaults in use with their grades and sources, what is not modeled, and the notes. */
 export const groundsText = (
   { assumptions, notModelled = [], notes }: Grounds,
   paint: Paint,
@@ -18,14 +18,14 @@ export const groundsText = (
   ...titled(paint.bold("Notes"), listed(notes, width)),
 ];
 
-/** A default in words, wrapped. */
+/** Formats one default with its grade and source, wrapped to `width`. */
 export function assumptionLines({ what, value, grade, source }: Assumption, width: number): string[] {
   return wrapped(`${what} ${value} (${grade}${source === "" ? "" : `: ${source}`})`, width - 2, 4).map(
     (line) => `  ${line}`,
   );
 }
 
-/** Where the figures come from and how to get the same ones again. */
+/** Formats how a result was computed and how to reproduce it. */
 export function provenanceText(result: Result, paint: Paint, width: number): string[] {
   const { asked, why } = result.choice;
   return [
@@ -56,7 +56,7 @@ function replayLines(result: Result): string[] {
   return [`  to replay: the same command with ${replayFlags(result).join(" ")}`];
 }
 
-/** What makes the same command give the same figures, however long it was given at first. */
+/** Lists the flags with which the same command reproduces a result exactly, whatever time budget it first had. */
 export function replayFlags({ seed, replications, choice }: Result): string[] {
   if (replications === 0) return [];
   const method = choice.fellBack ? ["--method crude"] : [];
@@ -69,15 +69,15 @@ interface Played {
   readonly trials?: { readonly count: number };
 }
 
-/** The same of a drill. */
+/** Formats the hint on how to reproduce a drill. */
 export const playedAgain = ({ seed, trials }: Played): string =>
   `to replay: the same command with --seed ${quoted(seed)}${trials ? ` --trials ${trials.count}` : ""}`;
 export const playedBy = (drill: Played, paint: Paint): string[] => [paint.bold("Made by"), `  ${playedAgain(drill)}`];
 
-/** So that it is read again as the same number. */
+/** Formats a duration so that parsing it gives exactly the same number. */
 const inYears = (seconds: number): string => (seconds % YEAR === 0 ? `${seconds / YEAR}y` : `${seconds}s`);
 
-/** As a shell takes it for one word. */
+/** Quotes `word`, if necessary, so that a shell reads it as one argument. */
 export function quoted(word: string): string {
   return /^[\w./=,:@%+-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 }

@@ -4,24 +4,24 @@ import { grouped, powerOf } from "../../input/format/digits.js";
 import { formatDuration } from "../../input/units/duration.js";
 import type { Bin } from "../../metrics/quantiles.js";
 
-/** How a text is to look. */
+/** Options for terminal output. */
 export interface Style {
   readonly colour: boolean;
-  /** Columns of the terminal. */
+  /** The terminal width, in columns. */
   readonly width: number;
 }
 
 export type Paint = ReturnType<typeof pc.createColors>;
 
-/** The colours of a style; without colour each returns its text as it is. */
+/** Creates the coloring functions for a style. If color is off, each returns its text unchanged. */
 export function paintOf({ colour }: Style): Paint {
   return pc.createColors(colour);
 }
 
-/** Lines about one subject; none when there is nothing to say. */
+/** Formats one section of terminal output as lines. It returns none if there is nothing to show. */
 export type Section<Answer> = (answer: Answer, paint: Paint, width: number) => string[];
 
-/** How an answer is told whole: section by section, with a blank line between. */
+/** Creates a formatter that prints a result section by section, with blank lines between the sections. */
 export const inSections =
   <Answer>(...sections: readonly Section<Answer>[]) =>
   (answer: Answer, style: Style): string => {
@@ -30,11 +30,14 @@ export const inSections =
     return `${told.filter((text) => text !== "").join("\n\n")}\n`;
   };
 
-/** Lines under their title; nothing where there are none. */
+/** Prepends a heading to `lines`, or returns nothing if there are no lines. */
 export const titled = (title: string, lines: readonly string[]): string[] =>
   lines.length === 0 ? [] : [title, ...lines];
 
-/** Words broken into lines of at most `width` characters; the first keeps its indent, later ones get `indent`. */
+/**
+ * Wraps `text` at spaces into lines of at most `width` characters. The first line keeps its indentation; later ones are
+ * indented by `indent`.
+ */
 export function wrapped(text: string, width: number, indent = 0): string[] {
   const [first = "", ...words] = text.trim().split(/\s+/);
   const lines: string[] = [];
@@ -49,12 +52,12 @@ export function wrapped(text: string, width: number, indent = 0): string[] {
   return [...lines, line];
 }
 
-/** `- text` items, wrapped. */
+/** Formats `texts` as a wrapped bullet list. */
 export function listed(texts: readonly string[], width: number): string[] {
   return texts.flatMap((text) => wrapped(text, width - 4, 2).map((line, i) => (i === 0 ? `  - ${line}` : `  ${line}`)));
 }
 
-/** Rows of cells as aligned lines, two spaces in and two between columns; nothing is broken. */
+/** Aligns rows of cells into columns, indented and separated by two spaces. Nothing is wrapped. */
 export function columns(rows: readonly (readonly string[])[]): string[] {
   const widths: number[] = [];
   for (const row of rows) {
@@ -65,14 +68,14 @@ export function columns(rows: readonly (readonly string[])[]): string[] {
 
 const WIDEST = 40;
 
-/** Counts as bars, one bin a line, the fullest as wide as a bar gets; a bin with anything in it has a mark. */
+/** Formats a histogram with one bar per line, scaled to the fullest bin. Every nonempty bin has a visible bar. */
 export function histogramText(bins: readonly Bin[]): string[] {
   const most = Math.max(...bins.map(({ count }) => count));
   const bar = (count: number): string => "█".repeat(Math.ceil((WIDEST * count) / most));
   return columns(bins.map((bin) => [range(bin), grouped(String(bin.count)), bar(bin.count)]));
 }
 
-/** Both ends in seconds, down to the digit in which they differ. */
+/** Formats a bin's bounds in seconds, with enough decimals to tell them apart. */
 function range({ from, to }: Bin): string {
   if (from === to) return formatDuration(from);
   const decimals = Math.max(0, -powerOf(Number((to - from).toPrecision(6))));
@@ -89,7 +92,10 @@ const ENTITIES: Readonly<Record<string, string>> = {
   "\r": "&#13;",
 };
 
-/** Text for XML or HTML, attributes too; XML 1.0 (production 2) holds all that is printable. */
+/**
+ * Escapes text for XML or HTML, including attribute values. All printable characters are legal in XML 1.0 (production
+ * 2).
+ */
 export function escaped(text: string): string {
   return printable(text).replace(/[&<>"\n\t\r]/g, (letter) => ENTITIES[letter]!);
 }

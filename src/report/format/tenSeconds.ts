@@ -1,12 +1,12 @@
 import type { Result } from "../../results/result.js";
 import { columns, type Paint, paintOf, type Style, wrapped } from "./layout.js";
 
-/** What a person reads in ten seconds: lines at 100 columns. */
+/** The maximum number of lines in a summary at 100 columns, about what a person reads in ten seconds. */
 export const MOST_LINES = 25;
-/** From here on the same words take more lines. */
+/** Below this width the line budget grows, because the same text takes more lines. */
 const NARROW = 60;
 export const linesAt = (width: number): number => Math.ceil(MOST_LINES * Math.max(1, NARROW / width));
-/** Lines of a single warning before it is cut. */
+/** The maximum number of lines for one warning before it is truncated. */
 const WARNING_LINES = 2;
 
 export interface Brief {
@@ -17,7 +17,10 @@ export interface Brief {
   readonly minWarningLines?: number;
 }
 
-/** How an answer is told in ten seconds; the last line says that --details has the `rest`. */
+/**
+ * Creates a formatter for the one-screen summary of a result. Its last line says that `--details` shows what is
+ * `omitted`.
+ */
 export const inBrief =
   <Answer>(tell: (answer: Answer, paint: Paint, width: number) => Brief, rest: string) =>
   (answer: Answer, style: Style): string => {
@@ -26,7 +29,10 @@ export const inBrief =
     return budgeted({ ...top, body: [...body, moreLine(rest, paint, style.width)] }, paint, style.width);
   };
 
-/** Head, as many warnings as there is room for, body. Blank lines give way first; a line of warnings and the last line always fit. */
+/**
+ * Joins the header, as many warnings as fit, and the body within the line budget. Blank lines are dropped first; one
+ * line of warnings and the last line are always kept.
+ */
 export function budgeted(
   { head, warnings = [], body, minWarningLines = 1 }: Brief,
   paint: Paint,
@@ -41,7 +47,7 @@ export function budgeted(
   return `${lines.toSpliced(most - 1, lines.length - most).join("\n")}\n`;
 }
 
-/** Warnings in their order; those without room are counted. */
+/** Formats the warnings that fit in `room` lines, in order, and counts the rest. */
 function warningLines(warnings: Result["warnings"], room: number, paint: Paint, width: number): string[] {
   const lines: string[] = [];
   for (const [i, { code, text }] of warnings.entries()) {
@@ -57,21 +63,21 @@ function warningLines(warnings: Result["warnings"], room: number, paint: Paint, 
   return lines.map(paint.yellow);
 }
 
-/** The first lines, with dots where more would follow. */
+/** Keeps the first `max` lines, ending with an ellipsis if any were dropped. */
 export function shortened(lines: readonly string[], most: number, width: number): string[] {
   if (lines.length <= most) return [...lines];
   return [...lines.slice(0, most - 1), cut(`${lines[most - 1]} …`, width)];
 }
 
-/** A text on one line, cut where the terminal ends. */
+/** Puts `text` on one line and truncates it to `width` with an ellipsis. */
 export function cut(text: string, width: number): string {
   const line = text.replaceAll("\n", " ");
   return line.length <= width ? line : `${line.slice(0, width - 1)}…`;
 }
 
 /**
- * Rows as aligned lines in a width, the last cell cut. Where that would take more than the last cell each row becomes a text
- * instead, in which every figure follows its column's name: "n+1/3: costs $6,640, down 3 min". The first row has the names.
+ * Aligns a table within `width`, truncating its last column. If that is not enough, each row becomes wrapped text with
+ * labeled values: "n+1/3: costs $6,640, down 3 min". The first row is the header.
  */
 export function fitted(rows: readonly (readonly string[])[], width: number): string[] {
   const most = Math.max(...columns(rows.map((row) => row.slice(0, -1))).map((line) => line.length));
@@ -84,6 +90,6 @@ export function fitted(rows: readonly (readonly string[])[], width: number): str
   });
 }
 
-/** Where the rest is. */
+/** Formats the line that points to `--details` and `--json`. */
 export const moreLine = (what: string, paint: Paint, width: number): string =>
   paint.dim(cut(`--details for ${what}; --json for all of it`, width));

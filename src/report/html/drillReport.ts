@@ -5,10 +5,10 @@ import { allThresholds } from "../drill/evidence.js";
 import { askedText, neverTexts, outcomeRows, timesTable } from "../drill/platformText.js";
 import { grounds, type Part, type Report, table } from "./report.js";
 
-/** Rows of a story that are printed: --json has all of them. */
+/** The maximum number of events in a report. `--json` has all of them. */
 const MOST_ROWS = 60;
 
-/** The report of `drill`, on a cluster or on a platform. */
+/** Builds the report document for a drill on a cluster or on a platform. */
 export function drillReport(result: ExperimentResult | DrillResult): Report {
   const thresholds = allThresholds(result);
   const { sections, ...own } = "lanes" in result ? ofCluster(result) : ofPlatform(result);

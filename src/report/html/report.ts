@@ -2,17 +2,22 @@ import type { Assumption, Result } from "../../results/result.js";
 import { ofAny } from "../../results/rows.js";
 import type { Grounds } from "../format/groundsText.js";
 
-/** A report for people who do not have this program: the verdict, a few figures, then sections. Nothing of how it looks. */
+/**
+ * The content of a report for readers who do not have hasim: a verdict, key facts, then sections. It has no styling.
+ */
 export interface Report {
   readonly title: string;
   readonly verdict: { readonly standing: "good" | "bad" | "open"; readonly text: string };
-  /** The figures to remember: name and value. */
+  /** The key facts, as rows of label and value. */
   readonly facts: readonly (readonly string[])[];
   readonly warnings: readonly string[];
   readonly sections: Readonly<Partial<Record<Section, readonly Part[]>>>;
 }
 
-/** What to ask of a system that must not fail, in this order; then what an auditor asks. */
+/**
+ * The titles of a report's sections, in order: first the questions to ask of a critical system, then those of an
+ * auditor.
+ */
 export const SECTIONS = {
   objectives: "What the business needs",
   forecast: "What to expect in production",
@@ -25,30 +30,33 @@ export const SECTIONS = {
 } as const;
 export type Section = keyof typeof SECTIONS;
 
-/** A paragraph, a list, a table (the first cell of a row names it), or a chart by its name. */
+/**
+ * A block of report content: a paragraph, a list, a table whose first column labels the rows, or a chart referenced by
+ * name.
+ */
 export type Part =
   | string
   | { readonly list: readonly string[] }
   | { readonly rows: readonly (readonly string[])[]; readonly hasHead?: boolean }
   | { readonly chart: string };
 
-/** With what a report was made, so that it can be made again. */
+/** The version, command and input files needed to reproduce a report. */
 export interface Made {
   readonly version: string;
-  /** The command as it was given. */
+  /** The command line as it was entered. */
   readonly command: string;
   readonly files: readonly { readonly name: string; readonly sha256: string; readonly text: string }[];
 }
 
-/** A table, where there is anything in it. */
+/** Creates a table block, or none if the table has no data rows. */
 export const table = (rows: readonly (readonly string[])[], hasHead = false): Part[] =>
   rows.length > (hasHead ? 1 : 0) ? [{ rows, hasHead }] : [];
 
-/** A list, where there is anything in it, after the words that introduce it. */
+/** Creates an introductory paragraph and a list, or nothing if the list is empty. */
 export const list = (words: string, texts: readonly string[]): Part[] =>
   texts.length > 0 ? [words, { list: texts }] : [];
 
-/** Defaults in use, each once, those that nobody has measured or published first. */
+/** Builds the table of defaults in use, without duplicates. Those that nobody has measured or published come first. */
 export function assumptionParts(assumptions: readonly Assumption[]): Part[] {
   const order = ["assumed", "vendor", "measured"];
   const each = new Map(assumptions.map((one) => [`${one.what} ${one.value}`, one]));
@@ -60,7 +68,10 @@ export function assumptionParts(assumptions: readonly Assumption[]): Part[] {
 
 export const warningTexts = (warnings: Result["warnings"]): string[] => warnings.map(({ text }) => text);
 
-/** The sections that end a report: what is said of `trust`, then what its rows leave out, note and assume. */
+/**
+ * Builds a report's closing sections: the `trust` blocks, followed by the omissions, notes and assumptions of the
+ * results in `rows`.
+ */
 export const grounds = (
   rows: readonly (Grounds & { readonly forecast?: Result["forecast"] })[],
   ...trust: Part[]

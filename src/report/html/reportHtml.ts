@@ -22,7 +22,7 @@ pre { white-space: pre-wrap; overflow-wrap: anywhere; font-size: 12px; }
   thead { display: table-header-group; }
 }`;
 
-/** A report as one page that needs nothing else: for a screen, light or dark, and for paper. */
+/** Renders a report as a self-contained HTML page, for light and dark screens and for print. */
 export async function reportHtml(report: Report, charts: Charts, made: Made): Promise<string> {
   const { title, verdict, facts, warnings, sections } = report;
   const parts = [`<p class="verdict ${verdict.standing}">${escaped(verdict.text)}</p>`];
@@ -60,13 +60,18 @@ function tableHtml(rows: readonly (readonly string[])[], hasHead: boolean, kind 
 
 const headCell = (text: string): string => (text === "" ? "<td></td>" : `<th scope="col">${escaped(text)}</th>`);
 
-/** Long names, which have no blanks, may go on below after a dot or a stroke; a number stays with its unit. */
+/**
+ * Escapes text and controls where it wraps: long names may break after a dot or slash, and a number stays with its
+ * unit.
+ */
 const breakable = (text: string): string =>
   escaped(text)
     .replace(/(?<=[a-z][./])(?=[a-z])/gi, "<wbr>")
     .replace(/(?<=\d) (?=[a-zµ%]+\b|%)/g, "\u00a0");
 
-/** The first cell names the row; what is part of the row above is set in. */
+/**
+ * Renders a body cell. The first cell is the row's header, and is indented if the row is a sub-item of the one above.
+ */
 function cell(text: string, i: number): string {
   if (i > 0 || text === "") return `<td>${breakable(text)}</td>`;
   return `<th scope="row"${text.startsWith(" ") ? ' class="part"' : ""}>${breakable(text.trim())}</th>`;

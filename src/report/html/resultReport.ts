@@ -15,7 +15,7 @@ import { modelled, outOfScope, promiseOf, rtoRows } from "../run/verdictText.js"
 import { workRows } from "../run/workRows.js";
 import { grounds, list, type Part, type Report, table, warningTexts } from "./report.js";
 
-/** The report of `run` and `solve`. */
+/** Builds the report document for `run` and `solve`. */
 export function resultReport(result: Result): Report {
   return {
     title: result.scenario || result.architecture,
@@ -44,10 +44,10 @@ export function resultReport(result: Result): Report {
   };
 }
 
-/** An objective as people outside this program write it. */
+/** Capitalizes "rto" and "rpo" at the start of an objective's name. */
 const called = (name: string): string => name.replace(/^(rto|rpo)\b/, (letters) => letters.toUpperCase());
 
-/** Each objective with what was asked and what was found, after columns that say whose it is. */
+/** Builds the table of objectives with each one's target, result and verdict, after the `leading` columns. */
 export function objectiveTable<One extends Result["objectives"][number]>(
   all: readonly One[],
   ...whose: Column<One>[]
@@ -63,7 +63,7 @@ export function objectiveTable<One extends Result["objectives"][number]>(
   return table(rows, true);
 }
 
-/** Whether the objectives are met, and which of them are at risk in production. */
+/** Builds a report's verdict: whether the objectives are met, and which are at risk in production. */
 export function judgement(answer: Pick<Result, "objectives"> & Partial<Pick<Result, "forecast">>): Report["verdict"] {
   const verdict = judgeObjectives(answer);
   const risks = listRisks(answer.forecast).map(({ name, expected }) => `${called(name)} (expect ${expected})`);
@@ -148,7 +148,7 @@ function testing({ insight, downtimeByOrigin, nodes }: Result): Part[] {
   ];
 }
 
-/** What nothing stands by for. */
+/** Builds the list of single faults that take the service down until they are repaired. */
 export const singleFaults = (insight: Insight | null): Part[] =>
   list(
     "Each of these takes the service down alone, until it is repaired:",
@@ -157,7 +157,7 @@ export const singleFaults = (insight: Insight | null): Part[] =>
     ),
   );
 
-/** Error of the simulation and ignorance of the inputs are two matters. */
+/** Builds the section on uncertainty, keeping sampling error apart from uncertainty in the inputs. */
 function trust(result: Result): Part[] {
   const { perService, defaultsThatMatter, downtimeByOrigin, notes } = result;
   const range = presetRange(result);

@@ -5,7 +5,7 @@ import type { CapacityResult } from "../../results/capacity.js";
 import { assumptionParts, list, type Report, table } from "../html/report.js";
 import { headline, SPREAD, stepRows, zoneTexts } from "./capacityText.js";
 
-/** The report of `capacity`. */
+/** Builds the report document for `hasim capacity`. */
 export function capacityReport(result: CapacityResult): Report {
   const { architecture, steps, unavailability, zoneLoss, spread, growth, horizon, assumptions } = result;
   const [now, last] = [steps[0]!, steps.at(-1)!];

@@ -4,10 +4,10 @@ import { formatShare } from "../../input/units/share.js";
 import type { CapacityResult, CapacityStep, Range, Spread, ZoneLoss } from "../../results/capacity.js";
 import { columns, listed, paintOf, type Style, wrapped } from "../format/layout.js";
 
-/** Rows a person reads; of more, the first ones and the last. */
+/** The most steps shown. A longer table shows its first rows and its last. */
 const MOST = 15;
 
-/** When to buy the next node, then every step, then what the loss of a zone takes. */
+/** Formats a capacity plan for the terminal: when to buy the next node, every step, and the impact of a zone outage. */
 export function capacityText(result: CapacityResult, style: Style): string {
   const paint = paintOf(style);
   const { steps, zoneLoss, unavailability, spread } = result;
@@ -27,7 +27,7 @@ export function capacityText(result: CapacityResult, style: Style): string {
   ].join("\n");
 }
 
-/** When to buy the next node. */
+/** Formats the sentence that says when to buy the next node. */
 export function headline({ steps, architecture, availability: asked, horizon, growth }: CapacityResult): string {
   const [now] = steps;
   const next = steps.find(({ nodes }) => nodes > now!.nodes);
@@ -37,7 +37,7 @@ export function headline({ steps, architecture, availability: asked, horizon, gr
   return growth > 0 ? `${has}, and for ${formatDuration(horizon)}.` : `${has}; demand does not grow (--growth 25%).`;
 }
 
-/** Every step, under what its columns are. */
+/** Returns the table of capacity steps, header first. */
 export function stepRows(steps: readonly CapacityStep[]): string[][] {
   const inZones = steps[0]!.withoutZone !== null;
   const rows = steps.map((step, i) => [
@@ -53,18 +53,18 @@ export function stepRows(steps: readonly CapacityStep[]): string[][] {
   return [head, ...rows];
 }
 
-/** A figure from presets, with what it is at the ends of their ranges. */
+/** Formats a value computed from presets, with its range. */
 const ranged = ({ value, low, high }: Range, words: (value: number) => string): string =>
   low === high ? words(value) : `${words(value)} (${words(low)} to ${words(high)})`;
 
-/** What the parts of a demand are, where not every node serves all of it. */
+/** Explains how the demand is sharded in each mode; null if all nodes serve all of it. */
 export const SPREAD: Readonly<Record<Spread, string | null>> = {
   shared: null,
   pooled: "The demand is split into parts, a node each; a spare takes any of them. Available is each part.",
   own: "The demand is split into parts, each with a cluster of its own. Available is each part.",
 };
 
-/** What to do about the loss of a zone. */
+/** Describes the options for surviving a zone outage: headroom, or launching nodes. */
 export function zoneTexts(loss: ZoneLoss, { currency, steps }: CapacityResult): string[] {
   const { zones, lossesPerYear, launches, shortPerYear, extraNodes, extraCost } = loss;
   const last = steps.at(-1)!;

@@ -4,7 +4,10 @@ import { fieldsOf } from "../../planner/document.js";
 import type { Judged, PlanResult } from "../../results/plan.js";
 import { columns, listed, paintOf, type Style, titled, wrapped } from "../format/layout.js";
 
-/** What is different between a plan and an earlier one: the advice first, then what was asked, the figures, and what will do now. */
+/**
+ * Formats the differences between a plan and an earlier one: the recommendation, the request, the metrics, and the
+ * candidates whose feasibility changed.
+ */
 export function changesText(was: PlanResult, is: PlanResult, style: Style): string {
   const paint = paintOf(style);
   const { width } = style;
@@ -55,10 +58,10 @@ function figures(was: PlanResult, is: PlanResult): string[][] {
 const chosenOf = ({ recommendation, candidates }: PlanResult): Judged | undefined =>
   candidates.find(({ id }) => id === recommendation?.candidate.id);
 
-/** Candidates told of each kind. */
+/** The most candidates listed per section. */
 const MOST = 4;
 
-/** Candidates of both plans that only the later one finds good enough, and why the other did not. */
+/** Lists the candidates that are feasible in `after` but not in `before`, with the reasons why they were not. */
 function newlyFeasible(was: PlanResult, is: PlanResult): string[] {
   const failed = new Map(was.candidates.filter(({ feasible }) => !feasible).map((one) => [one.id, one]));
   const found = is.candidates.filter(({ id, feasible }) => feasible && failed.has(id));

@@ -4,7 +4,10 @@ import { formatSaving } from "../../planner/environment/measures.js";
 import type { PlanResult } from "../../results/plan.js";
 import type { Measures, NotCovered } from "../../results/planEnvironment.js";
 
-/** The table of measures, with its head. The first cell marks those that are part of the recommendation. */
+/**
+ * Returns the table of practices and hardware additions, header first. The last column marks those that are part of the
+ * recommendation.
+ */
 export function listMeasureRows({ rows }: Measures, currency: string): string[][] {
   return [
     ["Measure", "Cost/year", "Marginal saving/year", "Chosen"],
@@ -17,7 +20,7 @@ export function listMeasureRows({ rows }: Measures, currency: string): string[][
   ];
 }
 
-/** The largest causes of the environment's downtime, each with its downtime a year. */
+/** Formats the causes of the environment's downtime, largest first, each with its downtime per year. */
 export const formatCauses = ({ environment }: PlanResult): string[] =>
   (environment?.causes ?? []).map(({ cause, downtimePerYear }) => `${cause}: ${formatDuration(downtimePerYear)}/year`);
 

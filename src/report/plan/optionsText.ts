@@ -13,7 +13,9 @@ const KINDS: Readonly<Record<OptionKind, string>> = {
   today: "what there is",
 };
 
-/** What there is to choose beside the advice, and what else the advice is best for: a sentence each. */
+/**
+ * Describes, in a sentence each, the options besides the recommendation and what else the recommendation is best at.
+ */
 export const optionTexts = ({ options, todayUnfit, currency }: PlanResult): string[] => [
   ...options.flatMap((option) => {
     const kinds = option.is.filter((kind) => kind !== "cheapest");
@@ -35,10 +37,10 @@ function sentence(option: Option, kinds: readonly OptionKind[], currency: string
 
 const toDo = ({ changes }: Option): string => (changes?.length ? changes.join(", ") : "nothing to change");
 
-/** Causes told of each option. */
+/** The number of downtime causes shown per option. */
 const CAUSES = 2;
 
-/** The options beside each other: a column each, with the verdict on every objective. */
+/** Returns a table with a column per option, including its verdict on every objective. */
 export function optionRows({ options, currency }: PlanResult): string[][] {
   const row = (name: string, cell: (option: Option) => string) => [name, ...options.map(cell)];
   const objectives = options[0]?.objectives ?? [];
@@ -71,13 +73,13 @@ const most = (causes: Readonly<Record<string, Estimate>>): string =>
     .map(({ name, share }) => `${name} ${Math.round(100 * share)} %`)
     .join(", ");
 
-/** "67 %": how busy the nodes are. */
+/** Formats the utilization: "67 %". */
 const busyText = ({ utilisation }: Pick<UnderLoad, "utilisation">): string => `${Math.round(100 * utilisation)} %`;
 
-/** What is told of a candidate under load, where something is said of the demand. */
+/** The column headers for a candidate at peak load, shown if a demand is specified. */
 export const LOAD_COLUMNS = ["busy", "p99", "one lost"] as const;
 
-/** The same in figures. */
+/** Formats the cells under `PEAK_LOAD_COLUMN_HEADERS`. */
 export function loadCells(underLoad: UnderLoad | null): string[] {
   if (!underLoad) return LOAD_COLUMNS.map(() => "");
   const { oneLost } = underLoad;

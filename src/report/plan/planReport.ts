@@ -8,7 +8,7 @@ import { advice, BAD_YEAR_NOTE, badYears, table as candidateRows, formatUnfit, o
 import { growingRows } from "./purchasesText.js";
 import { formatSafeguards, listWaysOut } from "./safeguardsText.js";
 
-/** The report of `plan`. */
+/** Builds the report document for `hasim plan`. */
 export function planReport(plan: PlanResult): Report {
   const { recommendation, obstacle, candidates, currency, notes, assumed, assumptions } = plan;
   const { environment, measures, notCovered = [] } = plan;

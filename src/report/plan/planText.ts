@@ -23,13 +23,13 @@ const STRATEGIES = {
   "ha+dr": "high availability and disaster recovery",
 } as const;
 
-/** Candidates told beside the advice, and items of each list. */
+/** The most alternatives shown with the recommendation, and the most items per list. */
 const BESIDE = 3;
 const ITEMS = 3;
-/** Of those, as many as fit in so many lines. */
+/** The most lines per list. */
 const LIST_LINES = 5;
 
-/** The lines for each list of a brief plan, and the number of candidates beside the recommendation. */
+/** The lines for each list of a plan summary, and the number of alternatives shown. */
 interface Room {
   readonly why: number;
   readonly granted: number;
@@ -37,7 +37,7 @@ interface Room {
   readonly beside: number;
 }
 
-/** A brief plan has the first of these that fits its screen. */
+/** A plan summary uses the first of these budgets that fits its screen. */
 const ROOMS: readonly Room[] = [
   { why: LIST_LINES, granted: LIST_LINES, flips: LIST_LINES, beside: BESIDE },
   { why: LIST_LINES, granted: LIST_LINES, flips: 3, beside: BESIDE },
@@ -49,7 +49,10 @@ const ROOMS: readonly Room[] = [
   { why: 2, granted: 1, flips: 0, beside: 0 },
 ];
 
-/** A plan in what a person reads in ten seconds: the advice, the first reasons, what would change it, what comes next. */
+/**
+ * Formats the short summary of a plan: the recommendation, the main reasons, what would change it, and the
+ * alternatives.
+ */
 export function briefPlan(plan: PlanResult, style: Style): string {
   const paint = paintOf(style);
   const { width } = style;
@@ -70,7 +73,7 @@ export function briefPlan(plan: PlanResult, style: Style): string {
       ? formatMeasures(plan, paint, width)
       : [plan.measures?.conclusion ?? []].flat().flatMap(paragraph)),
     ...summarizeNotCovered(plan).flatMap(paragraph),
-    // A rebuild is done by people anyhow.
+    // A single server is rebuilt by operators anyway.
     ...list(
       "It takes for granted",
       recommendation?.candidate.nodes === 1 ? [] : (recommendation?.takesForGranted ?? []),
@@ -93,14 +96,14 @@ export function briefPlan(plan: PlanResult, style: Style): string {
   return budgeted({ head, warnings, body, minWarningLines }, paint, width);
 }
 
-/** The table of measures and its conclusion; nothing for a plan without an environment. */
+/** Formats the table of practices and hardware with its conclusion; empty for a plan without an environment. */
 function formatMeasures({ measures, currency }: PlanResult, paint: Paint, width: number): string[] {
   if (!measures) return [];
   const [head, ...rows] = columns(listMeasureRows(measures, currency)).map((line) => cut(line, width));
   return [paint.bold(head!), ...rows, ...(measures.conclusion ? wrapped(measures.conclusion, width, 2) : [])];
 }
 
-/** The first items, whole, as far as there is room; one that alone is too long is cut. */
+/** Formats as many of the first items as fit in full. If the first alone is too long, it is truncated. */
 function firstOf(texts: readonly string[], width: number, room: number): string[] {
   const lines: string[] = [];
   for (const text of texts.slice(0, ITEMS)) {
@@ -112,7 +115,7 @@ function firstOf(texts: readonly string[], width: number, room: number): string[
   return lines;
 }
 
-/** The cheapest that do what is asked, the advice among them; with no advice the cheapest of all. */
+/** Formats the cheapest feasible candidates, including the recommendation; without one, the cheapest of all. */
 function closest(plan: PlanResult, paint: Paint, width: number, count: number): string[] {
   if (count === 0) return [];
   const { candidates, recommendation } = plan;
@@ -125,7 +128,9 @@ function closest(plan: PlanResult, paint: Paint, width: number, count: number): 
   return shown.length === 0 ? [] : [paint.bold("Beside it, per service"), ...lines];
 }
 
-/** A plan for people: the advice first, why, what would change it, and all that was considered. */
+/**
+ * Formats a plan in full: the recommendation, its reasons, what would change it, and everything that was considered.
+ */
 export function planText(plan: PlanResult, style: Style): string {
   const paint = paintOf(style);
   const { width } = style;
@@ -164,7 +169,7 @@ function optionsText(plan: PlanResult, width: number): string[] {
   return [...listed(optionTexts(plan), width), ...columns(optionRows(plan))];
 }
 
-/** What of the advice to improve first. */
+/** Formats what to improve first in the recommendation. */
 function leversText({ recommendation, services }: PlanResult, paint: Paint, width: number): string[] {
   const lines = insightText({ insight: recommendation?.insight ?? null, perService: { services } }, paint, width);
   return lines.length > 0 ? ["", ...lines] : [];
@@ -175,11 +180,11 @@ function badYearText(plan: PlanResult, width: number): string[] {
   return rows.length === 0 ? [] : [...columns(rows), ...wrapped(BAD_YEAR_NOTE, width)];
 }
 
-/** How a bad year was found. */
+/** The footnote that defines a bad year. */
 export const BAD_YEAR_NOTE =
   "One year in twenty is as bad or worse: the 95th percentile of simulated years, without what lost data costs.";
 
-/** What one year in twenty is like with what does what is asked; no rows where none does. */
+/** Returns the table of 95th-percentile years of the feasible candidates; empty if there are none. */
 export function badYears({ candidates, recommendation, currency }: PlanResult): string[][] {
   const years = candidates.flatMap(({ id, badYear }) => (badYear ? [{ id, ...badYear }] : []));
   if (years.length === 0) return [];
@@ -193,11 +198,11 @@ export function badYears({ candidates, recommendation, currency }: PlanResult): 
   );
 }
 
-/** A quantile of nothing is no error: so many years have none. */
+/** A quantile of zero is valid: that many years have no outage. */
 const yearly = (quantile: Estimate, told: (quantile: Estimate) => string): string =>
   quantile.mean === 0 && quantile.high === 0 ? "nothing" : told(quantile);
 
-/** What to buy, or why nothing will do, in a sentence. */
+/** Formats the sentence that says what to buy, or why nothing is feasible. */
 export function advice({ recommendation, obstacle, candidates, currency }: PlanResult): string {
   if (recommendation) {
     const verb = recommendation.purchases.some(({ what }) => what === "instance") ? "Rent" : "Buy";
@@ -211,7 +216,10 @@ export function advice({ recommendation, obstacle, candidates, currency }: PlanR
   return `Nothing considered ${does} what is asked: ${obstacle?.text ?? "no candidates"}.`;
 }
 
-/** What tips a tie: the price of downtime where one costs less to have and the other is surely less down. */
+/**
+ * Explains what breaks a tie: the downtime cost, if one candidate is cheaper and the other has significantly less
+ * downtime.
+ */
 function tipping(own: Judged, other: Judged, currency: string): string {
   const [cheap, dear] = other.infrastructure < own.infrastructure ? [other, own] : [own, other];
   const less = dear.infrastructure - cheap.infrastructure;
@@ -220,7 +228,7 @@ function tipping(own: Judged, other: Judged, currency: string): string {
   return `that costs ${sum(less, currency)} a year ${costs} to have and is down ${down}, so the price of downtime tips it`;
 }
 
-/** How sure the choice among many candidates is. */
+/** States the confidence in a recommendation that was chosen by a race. */
 function searched({ search, recommendation }: PlanResult): string[] {
   if (!search || !recommendation) return [];
   const others = recommendation.ties.length + search.untold;
@@ -229,7 +237,10 @@ function searched({ search, recommendation }: PlanResult): string[] {
   return [`${best} of ${search.candidates} candidates with ${sure}; figures come from fresh seeds.`];
 }
 
-/** How much each objective excludes by itself; and where the search ended, if more nodes might have been up longer. */
+/**
+ * Lists how many candidates each objective excludes alone, and where the size search ended if more nodes might have met
+ * the availability target.
+ */
 export function obstacles({ obstacle, candidates }: PlanResult): string[] {
   const count = candidates.length;
   const excludes = (obstacle?.excludes ?? []).filter(({ candidates: out, unclear }) => out + unclear > 0);
@@ -240,7 +251,7 @@ export function obstacles({ obstacle, candidates }: PlanResult): string[] {
   ];
 }
 
-/** Every candidate with its money, its downtime and why it lost. */
+/** Returns the table of all candidates with their cost, their downtime and why they lost. */
 export function table({ candidates, recommendation, currency }: PlanResult, withIntervals = true): string[][] {
   const isPriced = candidates.some(({ outageCost, credits }) => outageCost || credits);
   const isBusy = candidates.some(({ underLoad }) => underLoad);
@@ -265,7 +276,7 @@ export function table({ candidates, recommendation, currency }: PlanResult, with
   return sideBySide(candidates, ...shown.filter((column) => column !== false));
 }
 
-/** A candidate that would be the advice if a longer look showed that it does what is asked. */
+/** Names the inconclusive candidate that would be recommended if a longer simulation showed it to be feasible. */
 function tooClose({ candidates, asked }: PlanResult, width: number): string[] {
   const first = candidates.find(({ feasible, unclear }) => feasible || unclear);
   if (!first?.unclear) return [];

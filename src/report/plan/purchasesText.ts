@@ -7,11 +7,12 @@ import type { Growing, PlanResult, Purchase } from "../../results/plan.js";
 import { columns, listed, paintOf, type Style, wrapped } from "../format/layout.js";
 import { formatSafeguards } from "./safeguardsText.js";
 
-/** The date so many seconds from now. */
+/** Returns the date that is this many seconds from now. */
 type DateAfter = (seconds: number) => string;
 
 /**
- * What to buy for the advice, and when: of everything what is needed now, then as often as it is due; and nodes as the demand grows.
+ * Formats what to buy for the recommendation and when: the initial purchases, their renewals, and more nodes as demand
+ * grows.
  */
 export function purchasesText(
   { recommendation, currency, notes }: PlanResult,
@@ -23,7 +24,7 @@ export function purchasesText(
   const paint = paintOf(style);
   const { purchases, candidate, growing, takesForGranted } = recommendation;
   const nodes = growing?.steps ?? [];
-  /** The part of what nodes take that is needed up to then. */
+  /** The fraction of the per-node items that is needed by a given time. */
   const until = (seconds: number) =>
     (nodes.findLast(({ after }) => after <= seconds)?.nodes ?? 1) / (nodes.at(-1)?.nodes ?? 1);
   const rows = purchases.map((one) => [
@@ -51,17 +52,20 @@ export function purchasesText(
 
 const total = ({ quantity, each }: Purchase, currency: string): string => sum(quantity * each, currency);
 
-/** @param now so many of them at first. */
+/**
+ * Formats when an item is due.
+ * @param now the quantity needed at first.
+ */
 function due({ every, quantity }: Purchase, now: number): string {
   const first = now < quantity ? `${now} now, ${quantity - now} with further nodes` : every === YEAR ? "" : "now";
   const again = every === YEAR ? "every year" : `again every ${formatDuration(every)}`;
   return first === "" ? again : `${first}; ${again}`;
 }
 
-/** Steps a person reads; of more, the first ones and the last. */
+/** The most steps shown. A longer table shows its first rows and its last. */
 const MOST = 15;
 
-/** When so many nodes have to be there, and how many more these are. */
+/** Returns a row per step: when, how many nodes, and how many more than before. */
 export const growingRows = (steps: Growing["steps"], dateAfter?: DateAfter): string[][] =>
   steps.map(({ after, nodes }, i) => [
     i === 0 ? "now" : dateAfter ? `by ${dateAfter(after)}` : `in ${formatDuration(after)}`,

@@ -12,7 +12,7 @@ export function formatSafeguards(safeguards: Safeguards | undefined): string[] {
   );
 }
 
-/** Returns the ways out of an obstacle as sentences, a waiver last. */
+/** Lists the ways to make an infeasible plan feasible as sentences, a waiver last. */
 export function listWaysOut(obstacle: Obstacle | null): string[] {
   return [...(obstacle?.relaxations ?? []), ...(obstacle?.waiver ? [obstacle.waiver] : [])].map(({ text }) => text);
 }

@@ -18,7 +18,7 @@ interface Advised extends Pick<PlanResult, "scenario"> {
   > | null;
 }
 
-/** The advice as the text of a scenario that `run` accepts; null where there is none. */
+/** Formats the recommendation as a YAML scenario that `run` accepts; null if there is none. */
 export function scenarioText({ scenario, recommendation }: Advised): string | null {
   if (!recommendation) return null;
   const { candidate } = recommendation;

@@ -8,7 +8,10 @@ import { failoverText } from "./reviewText.js";
 
 type Service = Review["services"][number];
 
-/** What is different from a review that was kept, a sentence each. Lines that only stand elsewhere are no difference. */
+/**
+ * Describes how a review differs from a saved baseline, in one sentence per change. A finding that only moved to
+ * another line is not a change.
+ */
 export function moved(before: Review, now: Review): string[] {
   const named = ({ services }: Review, { name }: Service) => services.find((one) => one.name === name);
   return [

@@ -6,7 +6,7 @@ import type { Estimate } from "../../results/result.js";
 import { type Read, type Review, type Reviewed, SEVERITIES } from "../../results/review.js";
 import { columns, inSections, listed, type Paint, titled, wrapped } from "../format/layout.js";
 
-/** The first line of every answer about the files of other programs. */
+/** Describes the imported config files, as the first line of any output about them. */
 function understoodLine({ files, services }: Read): string {
   const formats = [...new Set(files.map(({ format }) => format))].join(", ");
   const what = services.length === 1 ? services[0]!.understood : `${formats}, ${services.length} services`;
@@ -15,7 +15,10 @@ function understoodLine({ files, services }: Read): string {
 
 const assumedIn = ({ services }: Read): string[] => [...new Set(services.flatMap(({ assumed }) => assumed))];
 
-/** What stands above the answer of another command. @param others services of the files that it is not about. */
+/**
+ * Formats the header that precedes a command's output when its input is imported config files.
+ * @param others the services in the files that the output does not cover.
+ */
 export function understoodText(
   read: Read,
   findings: readonly Finding[],
@@ -79,7 +82,7 @@ const figureRows = ({ services }: Review): string[][] => [
   ]),
 ];
 
-/** What `check` prints of the files of other programs. */
+/** Formats the output of `check` for imported config files. */
 export const reviewText = inSections<Review>(
   (review, paint) => [paint.bold(understoodLine(review)), tally(review)],
   ({ findings }, paint, width) => findings.flatMap((finding) => findingLines(finding, paint, width)),

@@ -8,9 +8,9 @@ import { describeRule } from "./rules.js";
 /** What a SARIF log needs from the program that writes it. */
 export interface SarifContext {
   readonly version: string;
-  /** The lines of a checked file; none if it cannot be read. Only their lengths are reported. */
+  /** Returns the lines of a checked file, or none if it cannot be read. Only their lengths are reported. */
   readLines(file: string): readonly string[];
-  /** A stable hash, in hexadecimal. */
+  /** Returns a stable hash of `text`, in hexadecimal. */
   hash(text: string): string;
 }
 
@@ -18,7 +18,7 @@ interface Alert extends Pick<Problem, "file" | "line" | "column"> {
   readonly ruleId: string;
   readonly level: string;
   readonly text: string;
-  /** The service or field that it is about. */
+  /** The service or field that the alert is about. */
   readonly subject: string;
 }
 
@@ -61,14 +61,15 @@ function formatResults(alerts: readonly Alert[], { readLines, hash }: SarifConte
   const occurrences = new Map<string, number>();
   return alerts.map(({ ruleId, level, text, subject, file, line = 1, column }) => {
     const uri = uriOf(file);
-    // An alert keeps its identity when lines move. The line's text is not hashed: a password in it could be guessed from the hash.
+    // An alert keeps its identity when lines move. The line's text is not hashed, because a password in it could be
+    // guessed from the hash.
     const identity = hash(JSON.stringify([ruleId, uri, subject])).slice(0, 16);
     occurrences.set(identity, (occurrences.get(identity) ?? 0) + 1);
     const region = findRegion(lines.get(file)![line - 1] ?? "", line, column);
     return {
       ruleId,
       level,
-      // In a message, brackets make a link and braces a placeholder.
+      // In a SARIF message, brackets denote a link and braces a placeholder, so both are escaped.
       message: { text: text.replace(/[[\]\\]/g, "\\$&").replace(/[{}]/g, "$&$&") },
       locations: [{ physicalLocation: { artifactLocation: { uri }, region } }],
       partialFingerprints: { primaryLocationLineHash: `${identity}:${occurrences.get(identity)}` },
@@ -76,7 +77,10 @@ function formatResults(alerts: readonly Alert[], { readLines, hash }: SarifConte
   });
 }
 
-/** From the column, or else the end of the indentation, to the end of the line. `endColumn` is exclusive. */
+/**
+ * Returns the region from `column`, or else from the end of the indentation, to the end of the line. `endColumn` is
+ * exclusive.
+ */
 function findRegion(text: string, line: number, column: number | undefined): object {
   const endColumn = text.trimEnd().length + 1;
   const startColumn = Math.min(column ?? text.length - text.trimStart().length + 1, endColumn);

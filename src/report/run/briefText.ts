@@ -15,21 +15,21 @@ import { worstLoss } from "./lossWords.js";
 import { briefVerdicts, outOfScope, promiseLines, understoodText } from "./verdictText.js";
 import { workRows } from "./workRows.js";
 
-/** Causes told, defaults told. */
+/** The maximum number of causes listed in the summary. */
 const CAUSES = 3;
 const DEFAULTS = 3;
-/** Lines that these may take; one less beside a forecast, which they hardly move. */
+/** The maximum number of lines for influential defaults. It is one less with a forecast, which they barely affect. */
 const DEFAULT_LINES = 3;
-/** Targets at risk that get a line each. */
+/** The maximum number of at-risk targets that each get their own line. */
 const RISKS = 2;
-/** Columns of the names of figures. */
+/** The minimum width of the label column, in characters. */
 const NAME = 15;
-/** Objectives told one by one. */
+/** The maximum number of objectives listed individually. */
 const OBJECTIVES = 5;
 
 /**
- * The answer of `run` and `solve` in what a person reads in ten seconds: what was modelled, the verdict, the figures, why, what it
- * costs, which defaults matter. Warnings have what room is left; the rest is behind --details.
+ * Formats the one-screen summary of `run` and `solve`: the model, the verdict, the metrics, the causes, the cost and
+ * the most influential defaults. Warnings get the remaining lines; everything else needs `--details`.
  */
 export const briefText = inBrief<Result>((result, paint, width) => {
   const { forecast } = result;
@@ -51,12 +51,12 @@ export const briefText = inBrief<Result>((result, paint, width) => {
   return { head, warnings, minWarningLines, body: [...main, ...formatPresetLines(result, room, width), ...foot] };
 }, "durations, single years, every cause, cost, assumption and note");
 
-/** Blank lines between the parts of an answer that has a forecast. */
+/** The number of blank lines in a summary that has a forecast. */
 const GAPS = 4;
 
 /**
- * How much the presets leave open, and which matter most. Beside a forecast, whose range says more, these lines get only the `room`
- * that warnings leave.
+ * Formats the uncertainty due to presets, and which ones matter most. A forecast's range is more informative, so with
+ * one these lines get only the `freeLines` that warnings leave.
  */
 function formatPresetLines(result: Result, room: number, width: number): string[] {
   const [range, defaults] = [uncertain(result, width), mattering(result, width)];
@@ -65,11 +65,11 @@ function formatPresetLines(result: Result, room: number, width: number): string[
   return defaults.length <= room ? defaults : [];
 }
 
-/** The verdict of each objective; without one for recovery time, the time one could promise. */
+/** Formats the verdict of each objective and, if there is no RTO, the recovery time one could promise. */
 function verdicts(result: Result, paint: Paint, width: number): string[] {
   const { objectives, rto } = result;
   const isKept = ({ verdict }: Result["objectives"][number]) => verdict === "met";
-  // Where there is no room for all, those that need a look come first.
+  // If not all objectives fit, those that are not met come first.
   const byNeed =
     objectives.length > OBJECTIVES ? [...objectives].sort((a, b) => Number(isKept(a)) - Number(isKept(b))) : objectives;
   const rest = byNeed.slice(OBJECTIVES).map(({ verdict }) => verdict);
@@ -86,13 +86,13 @@ function verdicts(result: Result, paint: Paint, width: number): string[] {
   ];
 }
 
-/** The same figures as in --details, without what repeats another. */
+/** Builds the rows of the main metrics, omitting those that repeat a value in another unit. */
 const figureRows = (result: Result): string[][] =>
   rowsOfAll(["availability", "downtimePerYear", "planned", "unplanned", "outagesPerYear"], result).filter(
     ([name], i) => i === 0 || name !== "",
   );
 
-/** Rows of words, as wide as they are, under the figures. */
+/** Builds the free-text rows below the metrics. */
 const wordRows = (result: Result): string[][] => [
   ...lastsRow(result, result.outageDuration?.mean),
   ...requestsRow(result),
@@ -101,20 +101,20 @@ const wordRows = (result: Result): string[][] => [
   ...costRow(result),
 ];
 
-/** Rows as lines, under one another whatever their names. */
+/** Aligns rows with a minimum label width, so that separately formatted groups line up. */
 export const told = (rows: readonly string[][], width = Number.POSITIVE_INFINITY): string[] =>
   columns(rows.map(([name = "", ...cells]) => [name.padEnd(NAME), ...cells])).map((line) => cut(line, width));
 
-/** How long an outage lasts in the mean, and most of them at most. */
+/** Builds the row with the mean and p95 outage duration. */
 export function lastsRow({ outageDuration }: Pick<Result, "outageDuration">, mean?: Estimate | null): string[][] {
   const within = outageDuration ? `, 95 % within ${duration(outageDuration.p95)}` : "";
   return mean ? [["an outage lasts", duration(mean) + within]] : [];
 }
 
-/** From so many times the downtime on what is lost while the service counts as up is told. */
+/** Lost requests are reported when their share exceeds this multiple of the unavailability. */
 const MUCH = 1.5;
 
-/** Requests that go to nodes or sites that are lost: users miss them, though the service is up. */
+/** Builds the row for requests sent to failed nodes or sites, which users lose although the service counts as up. */
 function requestsRow({ served, unavailability, perService, figures }: Result): string[][] {
   const lost = complement(served);
   const wait = figures.caughtUpAfter !== undefined;
@@ -133,7 +133,7 @@ function lossRow(result: Result): string[][] {
   return worst === undefined ? [] : [["data lost", worst]];
 }
 
-/** The largest causes, by what is being done meanwhile and by what began it. */
+/** Builds the rows for the largest causes of downtime, by phase and by initiating fault. */
 function causeRows({ downtimeByPhase, downtimeByOrigin }: Result): string[][] {
   const told = (causes: Result["downtimeByPhase"]) =>
     causeShares(causes)
@@ -154,7 +154,7 @@ function costRow({ cost }: Result): string[][] {
   return [["costs a year", costWithOutages(total, plus(total, -infrastructure), cost)]];
 }
 
-/** How far the presets, which nobody gave, leave the answer open. */
+/** Formats the range of downtime that the uncertainty in the presets allows. */
 function uncertain(result: Result, width: number): string[] {
   const range = presetRange(result);
   if (!range) return [];
@@ -162,7 +162,10 @@ function uncertain(result: Result, width: number): string[] {
   return wrapped(`  with other presets the downtime${whose} could be anything from ${range}`, width, 4);
 }
 
-/** The defaults that move the answer most, as many as three lines hold: to say them is worth more than to simulate longer. */
+/**
+ * Formats the defaults with the most influence on the result, as many as fit in three lines. Specifying them helps more
+ * than a longer simulation.
+ */
 function mattering({ defaultsThatMatter, forecast }: Result, width: number): string[] {
   const texts = defaultsThatMatter
     .slice(0, DEFAULTS)
@@ -174,7 +177,7 @@ function mattering({ defaultsThatMatter, forecast }: Result, width: number): str
   return count === 0 ? [] : linesOf(count);
 }
 
-/** A ranking is no measurement: one digit. */
+/** Formats a factor coarsely, because it ranks defaults and is not a measurement. */
 const roughly = (factor: number): string => `about ×${Number(factor.toPrecision(factor < 1.95 ? 2 : 1))}`;
 
 function madeBy({ method, simulatedYears, seed, replications, notes }: Result): string {

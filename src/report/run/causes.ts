@@ -3,15 +3,15 @@ import { phrase } from "../../input/format/said.js";
 import type { Estimate, Result } from "../../results/result.js";
 import { columns, type Paint } from "../format/layout.js";
 
-/** A cause of downtime; seconds a year, and its share of the whole. */
+/** A cause of downtime, with its downtime in seconds per year and its share of the total. */
 export interface CauseShare {
-  /** In words: "manual recovery". */
+  /** The display name, such as "manual recovery". */
   readonly name: string;
   readonly downtime: Estimate;
   readonly share: number;
 }
 
-/** A share of the causes that were seen; never all of them when there are others. */
+/** Formats a share as a whole percentage. A share below 1 is never rounded up to 100%. */
 export function wholePercent(share: number): string {
   const whole = Math.round(share * 100);
   if (share >= 1) return "100 %";
@@ -19,7 +19,7 @@ export function wholePercent(share: number): string {
   return whole < 1 ? "<1 %" : `${whole} %`;
 }
 
-/** Causes with downtime, largest first; equal ones by name. */
+/** Lists the causes that have downtime, largest first, with ties ordered by name. */
 export function causeShares(causes: Readonly<Record<string, Estimate>>): CauseShare[] {
   const sizes = Object.entries(causes).map(([name, downtime]) => ({ name, downtime, size: downtime.mean ?? 0 }));
   const whole = sizes.reduce((sum, { size }) => sum + size, 0);
@@ -29,11 +29,11 @@ export function causeShares(causes: Readonly<Record<string, Estimate>>): CauseSh
     .map(({ name, downtime, size }) => ({ name: phrase(name), downtime, share: size / whole }));
 }
 
-/** Causes below this share of the downtime are folded into one line. */
+/** Causes below this share of the downtime are merged into one line. */
 const FOLDED = 0.01;
 const BAR = 20;
 
-/** Why the service is down: by what is being done about it, and by the fault that began it; largest first. */
+/** Formats the causes of downtime, largest first, by recovery phase and by initiating fault. */
 export function causesText({ downtimeByPhase, downtimeByOrigin }: Result, paint: Paint): string[] {
   const phases = causeShares(downtimeByPhase);
   const origins = causeShares(downtimeByOrigin);

@@ -4,31 +4,31 @@ import { formatDuration } from "../../input/units/duration.js";
 import type { Cost, Estimate, Result } from "../../results/result.js";
 import { columns, type Paint } from "../format/layout.js";
 
-/** What it costs a year: line by line, with outages, and in a bad year. */
+/** Formats the annual cost: by item, including outages, and in a bad year. */
 export function costText({ cost }: Result, paint: Paint): string[] {
   return [paint.bold("Cost a year"), ...columns(costRows(cost))];
 }
 
 type Sums = Pick<Cost, "infrastructure" | "total" | "currency">;
 
-/** All of it in one sum, of which outages are a part where they have a price. */
+/** Formats the total annual cost, which includes outages if they have a price. */
 export const wholeCost = ({ infrastructure, total, currency }: Sums): string =>
   total ? money(total, currency) : sum(infrastructure, currency);
 
-/** The same as a number. */
+/** Returns the mean total annual cost, which includes outages if they have a price. */
 export const meanCost = ({ infrastructure, total }: Sums): number => total?.mean ?? infrastructure;
 
-/** The same, saying so where they have none. */
+/** Formats the total annual cost, adding "without outages" if they have no price. */
 export const yearlyCost = (cost: Sums): string => `${wholeCost(cost)}${cost.total ? "" : ", without outages"}`;
 
-/** All of it, and what of it is `lost` by outages. */
+/** Formats the total annual cost, split into infrastructure and the amount `lost` to outages. */
 export const costWithOutages = (
   total: Estimate,
   lost: Estimate,
   { infrastructure, currency }: Omit<Sums, "total">,
 ): string => `${money(total, currency)}: ${sum(infrastructure, currency)} and ${money(lost, currency)} for outages`;
 
-/** What it costs a year: a row for each item, with its source, then outages and bad years. */
+/** Builds the rows of the annual cost: each item with its source, then outages and bad years. */
 export const costRows = (cost: Cost): string[][] => [...infrastructureRows(cost), ...outageRows(cost)];
 
 function infrastructureRows({ lines, infrastructure, currency }: Cost): string[][] {

@@ -20,13 +20,13 @@ const QUANTILES = [
   ["99 % within", "p99"],
 ] as const;
 
-/** How long detection, recovery and outages last, and how much data an incident loses. */
+/** Formats the durations of detection, recovery and outages, and the data lost per incident. */
 export function durationsText(result: Result, paint: Paint): string[] {
   const lines = [...columns(durationRows(result)), ...columns(dataLossRows(result))];
   return lines.length === 0 ? [] : [paint.bold("Durations"), ...lines];
 }
 
-/** How long detection, recovery and outages last, as far as they were seen. */
+/** Builds the quantile table for those durations (detection, recovery, outages) that were observed. */
 export function durationRows(result: Result): string[][] {
   const seen = KEYS.flatMap((key): [string, Quantiles][] => {
     const { form, words = key }: Shown = FIGURES[key];
@@ -35,7 +35,7 @@ export function durationRows(result: Result): string[][] {
   return seen.length === 0 ? [] : quantileRows(seen);
 }
 
-/** A row for each quantile, a column for each distribution. */
+/** Builds a table with one row per quantile and one column per distribution. */
 export function quantileRows(parts: readonly [string, Quantiles][]): string[][] {
   return [
     ["", ...parts.map(([name]) => name)],
@@ -45,7 +45,7 @@ export function quantileRows(parts: readonly [string, Quantiles][]): string[][] 
   ];
 }
 
-/** How much data incidents lose, how often, and what it is recovered from. */
+/** Builds the rows on data loss: how much incidents lose, how often, and which copy is restored. */
 export function dataLossRows({ rpo }: Result): string[][] {
   if (!rpo) return [];
   const { objective, violationsPerYear, yearWithout, lossPerIncident, causes } = rpo;
@@ -73,7 +73,7 @@ export function dataLossRows({ rpo }: Result): string[][] {
   ];
 }
 
-/** What loses data, what is gone back to then, and how often. */
+/** Builds one row per cause of data loss, with the copy that is restored and the frequency. */
 const causeRows = (causes: RpoResult["causes"]): string[][] =>
   Object.entries(causes).map(([cause, loss]) => [
     `  ${CAUSES[cause as LossCause]}`,
@@ -81,8 +81,8 @@ const causeRows = (causes: RpoResult["causes"]): string[][] =>
   ]);
 
 /**
- * Where it is known how often two wrote and not for how long, or a server
- * was mended and not whether its disk was lost, there is only a bound.
+ * Formats the rate of RPO violations. It is only an upper bound if the duration of split brains is unknown, or if it is
+ * unknown whether a repaired server lost its disk.
  */
 function violationsText(perYear: Estimate, causes: RpoResult["causes"]): string {
   const isBound = perYear.mean === null && Number.isFinite(perYear.high);

@@ -7,7 +7,10 @@ import type { Result } from "../../results/result.js";
 import { KEYS, ofEachAndAll, ownText, figureRows as rowsOf } from "../format/figureRows.js";
 import { columns, type Paint } from "../format/layout.js";
 
-/** Figures of the long run and of the mission, each with its interval: per service, where there are several, and for all. */
+/**
+ * Formats the steady-state metrics and those of the simulated period, with confidence intervals. If there are several
+ * services, it shows them per service and combined.
+ */
 export function figuresText(result: Result, paint: Paint): string[] {
   return [
     paint.bold("Figures") + paint.dim(levelNote(result)),
@@ -16,7 +19,7 @@ export function figuresText(result: Result, paint: Paint): string[] {
   ];
 }
 
-/** What one reads first, in this order. */
+/** The metrics that are shown first, in order. */
 const FIRST = [
   "availability",
   "nines",
@@ -28,7 +31,10 @@ const FIRST = [
 ] as const;
 const OTHERS = KEYS.filter((key) => !FIRST.some((one) => one === key));
 
-/** A row for each figure: its name and its value with the interval; where there are several services, of each and of all. */
+/**
+ * Builds one row per metric, with its label, value and confidence interval. If there are several services, each row has
+ * a per-service and a combined value.
+ */
 export function figureRows(result: Result): string[][] {
   const several = result.perService.services > 1;
   const own = Object.entries(result.figures).map(([name, value]) => [
@@ -39,14 +45,17 @@ export function figureRows(result: Result): string[][] {
   return [...rowsOfAll([...FIRST, ...OTHERS], result), ...own];
 }
 
-/** Some of them, under the names of their columns where these are two. */
+/**
+ * Builds the rows for the metrics `keys`. If there are several services, it adds a header and has a per-service and a
+ * combined column.
+ */
 export function rowsOfAll(keys: readonly (keyof Told)[], result: Result): string[][] {
   const { perService } = result;
   if (perService.services === 1) return withText(rowsOf(keys, [result]));
   return [["", "each service", wholeName(perService)], ...withText(rowsOf(keys, ofEachAndAll(result)))];
 }
 
-/** Without rows that have neither a name nor a value. */
+/** Drops rows that have neither a label nor a value. */
 const withText = (rows: string[][]): string[][] => rows.filter((row) => row.some((cell) => cell !== ""));
 
 function levelNote({ unavailability: { level }, notes }: Result): string {
@@ -55,7 +64,7 @@ function levelNote({ unavailability: { level }, notes }: Result): string {
   return standIns === undefined ? "  exact" : `  exact for ${standIns} (Notes)`;
 }
 
-/** When several services are up as a whole. */
+/** Returns the heading of the combined column, which states how many services must be up. */
 const wholeName = ({ services, needed }: Result["perService"]): string =>
   needed < services ? `${needed} of ${services} up` : `all ${services} up`;
 
@@ -65,7 +74,10 @@ function uncertaintyLines(result: Result): string[] {
   return range ? [`  what the presets do not know makes the downtime${whose} anything from ${range}`] : [];
 }
 
-/** The downtime a year with the presets at either end; undefined where both read the same. */
+/**
+ * Formats the range of annual downtime with the presets at either extreme. Returns undefined if both ends format the
+ * same.
+ */
 export function presetRange({ inputUncertainty }: Result): string | undefined {
   if (!inputUncertainty) return undefined;
   const { low, high } = inputUncertainty;

@@ -1,13 +1,16 @@
 import type { Insight, Result } from "../../results/result.js";
 import { columns, type Paint, wrapped } from "../format/layout.js";
 
-/** Rows of elasticities shown: the others hardly matter. */
+/** The maximum number of elasticities shown. The rest barely matter. */
 const SHOWN = 8;
-/** Elasticities below this are left out. */
+/** Elasticities below this are omitted. */
 const SLIGHT = 0.005;
 const BAR = 20;
 
-/** What a solved chain says of its downtime: what moves it, what it hangs on, and which faults take the service down. */
+/**
+ * Formats the analysis of a solved Markov chain: the sensitivity of the downtime, the Birnbaum importance of
+ * components, and the minimal cut sets.
+ */
 export function insightText(
   {
     insight,
@@ -60,7 +63,7 @@ function faultLines({ cutSets }: Insight, services: number, paint: Paint, width:
   ];
 }
 
-/** "2 × hardware", "hardware + os". */
+/** Formats a cut set, such as "2 × hardware" or "hardware + os". */
 function setText(faults: readonly string[]): string {
   const [first, second] = faults;
   if (second === undefined) return `${first}`;

@@ -21,16 +21,19 @@ export const COPIES: Readonly<Record<LossByCause["from"], string>> = {
   nothing: "nothing is left to recover from",
 };
 
-/** How much is lost at worst. */
+/** Formats an amount of lost data as a duration. Null means all data. */
 export const lost = (seconds: number | null): string => (seconds === null ? "all data" : formatDuration(seconds));
 
-/** The same of a cause. */
+/**
+ * Formats the most data that a cause can lose, separating automatic recovery from an operator's promotion of an older
+ * copy.
+ */
 export const lostBy = ({ longest, longestByItself }: LossByCause): string =>
   longestByItself === undefined
     ? lost(longest)
     : `${lost(longestByItself)}, or ${lost(longest)} if a person promotes an older copy`;
 
-/** The most that an incident can lose, and what does; undefined where nothing does. */
+/** Describes the most data that an incident can lose, and its cause. Returns undefined if nothing loses data. */
 export function worstLoss({ rpo }: Result): string | undefined {
   const judged = rpo ? [rpo, ...Object.values(rpo.byClass ?? {})] : [];
   const causes = judged.flatMap((one) => Object.entries(one.causes) as [LossCause, LossByCause][]);

@@ -11,7 +11,10 @@ import { figuresText } from "./figuresText.js";
 import { insightText } from "./insightText.js";
 import { understoodText, verdictText, warningsText } from "./verdictText.js";
 
-/** The answer of `run` and `solve` for a person at a terminal: what was understood, the verdict, figures, causes, grounds. */
+/**
+ * Formats the detailed output of `run` and `solve`: the model, the verdict, the metrics, the causes and the
+ * assumptions.
+ */
 export const resultText = inSections<Result>(
   (result, paint) => understoodText(result, paint),
   warningsText,
@@ -29,7 +32,10 @@ export const resultText = inSections<Result>(
   provenanceText,
 );
 
-/** How single years turn out: the mean year hides that many have no downtime and a few have a lot. */
+/**
+ * Formats the distribution of downtime over single years. The mean hides that many years have none and a few have a
+ * lot.
+ */
 function yearText({ yearlyDowntime, perService }: Result, paint: Paint): string[] {
   if (!yearlyDowntime) return [];
   const { without, within, quantiles } = yearlyDowntime;
@@ -53,7 +59,7 @@ function yearText({ yearlyDowntime, perService }: Result, paint: Paint): string[
   ];
 }
 
-/** So many years, downtime or not, were seen to have none. */
+/** Formats a quantile of annual downtime, as "no downtime" if its whole confidence interval is zero. */
 function downtimeOf(quantile: Estimate): string {
   return quantile.mean === 0 && quantile.high === 0 ? "no downtime" : duration(quantile);
 }

@@ -8,23 +8,23 @@ import { formatRisks } from "../forecast/text.js";
 import { columns, type Paint, wrapped } from "../format/layout.js";
 import { cut } from "../format/tenSeconds.js";
 
-/** What the program took the question to be. */
+/** Describes the design that was modeled: its architecture, layout and node count. */
 export const modelled = ({ architecture, understood, nodes }: Result): string =>
   `${architecture}: ${understood}, ${counted(nodes, "node")}`;
 
-/** The same under its title, each on one line; in full where no width is given. */
+/** Formats the scenario's title and the modeled design, one line each, truncated only if `width` is given. */
 export function understoodText(result: Result, paint: Paint, width = Number.POSITIVE_INFINITY): string[] {
   const { scenario, architecture } = result;
   const title = scenario === "" || scenario === architecture ? [] : [cut(scenario, width)];
   return [...title, paint.bold(cut(modelled(result), width))];
 }
 
-/** What people get wrong, before the figures. */
+/** Formats a result's warnings, each with its code. */
 export function warningsText({ warnings }: Pick<Result, "warnings">, paint: Paint, width: number): string[] {
   return warnings.flatMap(({ code, text }) => wrapped(`warning: ${text} [${code}]`, width, 2).map(paint.yellow));
 }
 
-/** Classes of disruption that have no objective, where others have. */
+/** Describes the disruption classes that have no RTO or RPO although others do. */
 export function outOfScope({ rto, rpo }: Pick<Result, "rto" | "rpo">): string[] {
   const told = Object.entries({ RTO: rto, RPO: rpo }).flatMap(([name, result]) =>
     result?.outOfScope?.length ? [`${name} of ${result.outOfScope.join(", ")}`] : [],
@@ -32,7 +32,7 @@ export function outOfScope({ rto, rpo }: Pick<Result, "rto" | "rpo">): string[] 
   return told.length === 0 ? [] : [`out of scope: ${told.join("; ")}`];
 }
 
-/** Each objective, asked and got; without one for recovery time, the time one could promise. */
+/** Formats each objective's target and result and, if there is no RTO, the recovery time one could promise. */
 export function verdictText(result: Result, paint: Paint, width: number): string[] {
   const { objectives, rto } = result;
   return [
@@ -44,24 +44,27 @@ export function verdictText(result: Result, paint: Paint, width: number): string
   ];
 }
 
-/** A line for each: its verdict, what was asked, what was found. */
+/** Formats one line per objective, with its verdict, target and result. */
 export function objectiveLines(objectives: Result["objectives"], paint: Paint): string[] {
   const lines = columns(objectives.map((o) => [o.verdict, o.name, `asked ${o.asked}`, `got ${o.got}`]));
   return lines.map((line, i) => line.replace(/\w+/, (word) => painted(paint, objectives[i]!.verdict)(word)));
 }
 
-/** The same where each has a line and no more. */
+/** Formats the objectives for a summary, each truncated to one line. */
 export function briefVerdicts(objectives: Result["objectives"], paint: Paint, width: number): string[] {
   const rows = objectives.map((one) => [one.verdict.toUpperCase(), one.name, `asked ${one.asked}`, `got ${one.got}`]);
   return columns(rows).map((line, i) => painted(paint, objectives[i]!.verdict)(cut(line.trimStart(), width)));
 }
 
-/** The colour of a verdict. */
+/** Returns the coloring function for a verdict. */
 export function painted(paint: Paint, verdict: Verdict): (text: string) => string {
   return { met: paint.green, missed: paint.red, undecided: paint.yellow }[verdict];
 }
 
-/** How often outages last longer than asked, from when to when they are timed, and how many do not. */
+/**
+ * Builds the rows on the RTO: how often outages exceed it, between which events they are timed, and the fraction that
+ * meet it.
+ */
 export function rtoRows(rto: RtoResult): string[][] {
   const { objective, from, violationsPerYear, withinShare } = rto;
   const since = ` from the ${from}${untilText(rto)}`;
@@ -81,12 +84,12 @@ function classRow(name: string, { objective, violationsPerYear, kept }: RtoOfCla
   return [`  ${name}: longer than ${formatDuration(objective)}`, `${rate(violationsPerYear)}${within}`];
 }
 
-/** The recovery time one could promise. */
+/** Formats the labeled line with the recovery time one could promise. */
 export function promiseLines(result: Result, width: number): string[] {
   return wrapped(`  recovery time one could promise: ${promiseOf(result)}`, width, 4);
 }
 
-/** The same without its name. */
+/** Describes the recovery time one could promise, or why there is none. */
 export function promiseOf({ promise, outageDuration, method, unavailability }: Result): string {
   const { rto95, rto99 } = promise;
   if (rto95 === null && unavailability.mean === 1) return "none, as the service is down for good";

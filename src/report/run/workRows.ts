@@ -3,7 +3,10 @@ import { DAY } from "../../input/units/time.js";
 import type { Result } from "../../results/result.js";
 import { ownText } from "../format/figureRows.js";
 
-/** What of it a person wants first; nothing for a service that only has to be up. */
+/**
+ * Builds the rows for metrics specific to the workload, such as service hours, deadlines, latency or training time.
+ * Returns none for a service that only has to be up.
+ */
 export function workRows(result: Result): string[][] {
   const { figures } = result;
   if ("effectiveTime" in figures) return trainingRows(result);
@@ -61,14 +64,14 @@ function trainingRows({ figures, unavailability, outageDuration }: Result): stri
 const often = (perDay: number): string =>
   perDay < 1 ? `once in ${about(DAY / perDay)}` : `${Number(perDay.toPrecision(3))} times a day`;
 
-/** So many times as much, as people say it. */
+/** Formats a ratio as "20 % more" or "3 times as much". */
 const more = (times: number): string =>
   times < 2 ? `${percent(times - 1)} more` : `${Number(times.toPrecision(2))} times as much`;
 
-/** Seconds with three digits, where only their size matters. */
+/** Formats a duration with three significant digits. */
 const about = (seconds: number): string => formatDuration(Number(seconds.toPrecision(3)));
 
-/** An interval that saves so much of what the best one does is as good. */
+/** A checkpoint interval that achieves this fraction of the optimum counts as optimal. */
 const CLOSE = 0.995;
 
 const percent = (x: number): string => `${x > 0 && x < 0.0005 ? "<0.1" : Number((100 * x).toPrecision(2))} %`;

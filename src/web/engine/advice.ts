@@ -14,7 +14,9 @@ export interface Asked extends Pick<Step, "question" | "answer"> {
   readonly complaint: string | undefined;
 }
 
-/** The questions of `hasim init` that these answers bring up, and the scenario that they make. */
+/**
+ * Returns the `hasim init` questions that apply given the answers so far, and the scenario that the answers produce.
+ */
 export function questionsAfter(given: Readonly<Record<string, string>>): { questions: Asked[]; needs: string } {
   const answers = new Map<string, string>();
   const fields: Field[] = [];
@@ -38,13 +40,16 @@ export interface Advice {
   readonly needs: string;
   readonly sentence: string;
   readonly lists: readonly (readonly [title: string, items: readonly string[]])[];
-  /** What `hasim plan` prints. */
+  /** The output of `hasim plan`. */
   readonly text: string;
-  /** The design that is advised; null where none does what is asked. */
+  /** The scenario of the recommended design, or null if none meets the requirements. */
   readonly scenario: string | null;
 }
 
-/** @throws InputProblems */
+/**
+ * Runs the planner on a scenario with `needs:`.
+ * @throws InputError
+ */
 export function adviceFor(needs: string): Advice {
   const planned = requireValid(
     plan({ text: needs, fileName: "needs.yaml", catalogue: loadCatalogue(), overrides: {} }),

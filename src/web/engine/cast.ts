@@ -5,23 +5,23 @@ import { nodesNamed } from "../../scenario/drill/experiment.js";
 import type { Question } from "../../study/answer.js";
 import type { Draft } from "./draft.js";
 
-/** A node on the stage. */
+/** A node in the cluster diagram. */
 export interface Actor extends Lane {
-  /** The places that it stands in, the outermost first. */
+  /** The failure domains that contain the node, outermost first. */
   readonly places: readonly Place[];
-  /** 0 where nobody counts them. */
+  /** The node's quorum votes, or 0 if the design has no quorum. */
   readonly votes: number;
-  /** The faults that hit it, in seconds; `found` is null of one that nobody noticed. */
+  /** The faults injected into the node, with times in seconds. `detectedAt` is null for one that was never detected. */
   readonly hits: readonly { kind: string; from: number; to: number; found: number | null }[];
 }
 
 export interface Place {
   readonly name: string;
-  /** What a fault names to strike all in it. */
+  /** The fault target that affects all nodes in this domain. */
   readonly target: string | readonly string[];
 }
 
-/** Who and what is on the stage. */
+/** Everything that the cluster diagram shows. */
 export interface Cast {
   readonly actors: readonly Actor[];
   readonly witness: boolean;
@@ -29,7 +29,7 @@ export interface Cast {
   readonly data: string;
 }
 
-/** Of more nodes those are drawn to which most happens. */
+/** The maximum number of nodes drawn. If there are more, those with the most state changes are chosen. */
 const MOST_DRAWN = 18;
 
 const DATA: Readonly<Record<Design["recoveryPoint"], string>> = {
@@ -72,13 +72,13 @@ export function castOf({ scenario, design }: Question, { lanes, faults }: Experi
 
 const range = (first: number, end: number): number[] => Array.from({ length: end - first }, (_, i) => first + i);
 
-/** The nodes of a lane, "node-2 to node-5", by number from 0. */
+/** Parses a lane name such as "node-2 to node-5" into node indexes, counted from 0. */
 function nodesOf(lane: string): number[] {
   const [first, last = first] = listNodes(lane.split(" to "));
   return first === undefined ? [] : range(first, last + 1);
 }
 
-/** Failure domains, the zones of an experiment and the racks of the network, those around others first. */
+/** Lists the failure domains, the experiment's zones and the network's racks, enclosing ones first. */
 function placesOf(
   { sites = [], network }: Question["scenario"]["spec"],
   cluster: Draft,

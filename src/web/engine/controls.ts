@@ -11,34 +11,34 @@ import { rewritten } from "../../scenario/rewritten.js";
 import type { Scenario } from "../../scenario/scenario.js";
 import { type Draft, draftOf, read, requireSound } from "./draft.js";
 
-/** Something of the design that can be set: chosen from options, slid through a range, or written as in a scenario. */
+/** A control for one design setting: a list of options, a slider, or a text field in scenario notation. */
 export interface Control {
-  /** One of `SETTERS`, or the path of a field. */
+  /** A key of `SETTERS`, or the path of a scenario field. */
   readonly name: string;
   readonly label: string;
   readonly value: string;
   readonly options?: readonly string[];
   readonly range?: { readonly min: number; readonly max: number; readonly step: number; readonly unit: string };
-  /** What holds while nothing is written, or an example. */
+  /** The placeholder: the default value, or an example. */
   readonly hint?: string | undefined;
-  /** Why it cannot be set here. */
+  /** Why the control cannot be changed here. */
   readonly fixed?: string | undefined;
 }
 
 const NONE = "none";
-/** The choice of no `environment:` key, with which a typical one counts only in the forecast. */
+/** The option for having no `environment:` key, in which case a typical environment counts only in the forecast. */
 const TYPICAL = "forecast only";
 const WITNESS = "with a witness";
-/** Of a stack these are said once, beside its services. */
+/** The fields that a stack sets once at its top level, not per service. */
 const OF_THE_WHOLE = ["seed", "downtimeCost", "environment"];
 
-/** Seconds of silence after which a node is taken for dead. */
+/** Returns the number of seconds of silence after which a node is declared dead. */
 export function timeoutOf({ experiment }: Scenario): number {
   const { heartbeats, detection } = experiment!;
   return Number((heartbeats ? heartbeats.every * heartbeats.misses : detection.mean).toPrecision(6));
 }
 
-/** The controls of the cluster on the stage, the six that matter most first. */
+/** Builds the controls for the displayed cluster, with the six most important first. */
 export function controlsOf(scenario: Scenario, cluster: Draft, whole: Draft): Control[] {
   const { architecture, spec, platform, assumptions, experiment } = scenario;
   const design = architectureNamed(architecture)!;
@@ -108,7 +108,7 @@ export function controlsOf(scenario: Scenario, cluster: Draft, whole: Draft): Co
 
 const inOneLine = (value: unknown = ""): string => (typeof value === "object" ? JSON.stringify(value) : String(value));
 
-/** Deals nodes out evenly to the places that have some. */
+/** Distributes nodes evenly over the innermost failure domains that already have some. */
 function spread(nodes: number, places: Draft[] = []): void {
   const innermost = (all: Draft[]): Draft[] => all.flatMap((one) => (one.inside ? innermost(one.inside) : [one]));
   const used = innermost(places).filter((one) => one.nodes > 0);
@@ -119,13 +119,13 @@ function setNodes(cluster: Draft, nodes: number): void {
   cluster.nodes = nodes;
   const empty = cluster.sites?.filter((site: Draft) => site.nodes === 0);
   spread(nodes, cluster.sites);
-  // A site that loses its last node goes; one that never had any may hold a witness.
+  // A site that loses its last node is removed. One that never had any stays, as it may hold a witness.
   cluster.sites = cluster.sites?.filter((site: Draft) => site.nodes !== 0 || empty.includes(site));
   spread(nodes, cluster.network?.racks);
   if (cluster.in && !Array.isArray(cluster.in)) cluster.in = Object.keys(cluster.in);
 }
 
-/** Controls that are more than one field. `now` is the cluster as it is played. */
+/** The setters for controls that do not map to a single field. `now` is the scenario currently being played. */
 const SETTERS: Readonly<Record<string, (cluster: Draft, value: string, now: Scenario) => void>> = {
   architecture(cluster, name) {
     cluster.architecture = name;
@@ -166,14 +166,14 @@ const SETTERS: Readonly<Record<string, (cluster: Draft, value: string, now: Scen
     const [, every] = value.split("every ");
     cluster.stalls = every && { lasts: { exponential: "3s" }, ...cluster.stalls, every };
   },
-  /** Against a split brain: only a majority goes on, and only once the others are off. */
+  /** Prevents split brain: only a majority continues, and only after the other nodes are fenced. */
   guard(cluster, _, { spec }) {
     cluster.quorum = { policy: "majority", stop: "immediate", ...(spec.nodes % 2 === 0 && { witness: {} }) };
     cluster.fencing ??= {};
   },
 };
 
-/** Takes a field away, and the blocks that it leaves empty. */
+/** Removes a field, and any blocks that this leaves empty. */
 function remove(block: Draft, [key, ...rest]: readonly string[]): void {
   if (rest.length > 0 && block[key]) remove(block[key], rest);
   if (rest.length === 0 || Object.keys(block[key] ?? {}).length === 0) delete block[key];
@@ -187,11 +187,13 @@ function setField(block: Draft, path: string, value: string): void {
 }
 
 /**
- * A scenario with one control set, and the sections that had to go as another architecture has no use for them.
- * @param drill the text of the cluster as it is played. @throws InputProblems
+ * Sets one control in a scenario. Returns the new text, and the sections that were dropped because they do not fit the
+ * new design.
+ * @param drill the scenario text of the cluster being played.
+ * @throws InputError
  */
 export function withControl(text: string, service: string | undefined, drill: string, name: string, value: string) {
-  // What was expected held for another design.
+  // The expected values applied to the previous design.
   const { expect, ...whole } = draftOf(text);
   const cluster: Draft = service === undefined || OF_THE_WHOLE.includes(name) ? whole : whole.stack.services[service];
   if (Object.hasOwn(SETTERS, name)) SETTERS[name](cluster, value, read(drill).scenario);

@@ -4,21 +4,30 @@ import { questionIn, stackIn, type Understood } from "../../api/question.js";
 import { readDocument } from "../../scenario/document.js";
 import { readScenario } from "../../scenario/readScenario.js";
 
-/** A scenario, or a block of it, as plain data in the spelling of the schema. What is made of it is read again before it is used. */
-// biome-ignore lint/suspicious/noExplicitAny: the reader of scenarios checks it.
+/**
+ * A scenario, or one of its blocks, as editable plain data with normalized keys. An edited draft is parsed again before
+ * it is used.
+ */
+// biome-ignore lint/suspicious/noExplicitAny: the scenario parser validates it.
 export type Draft = Record<string, any>;
 
-/** As the command line prints into a pipe. */
+/** The style in which the command line prints to a pipe. */
 export const PLAIN = { colour: false, width: 100 };
 
 export const draftOf = (text: string): Draft =>
   JSON.parse(JSON.stringify(readDocument(text, "", loadCatalogue()).data));
 
-/** @throws InputProblems */
+/**
+ * Parses a scenario's text.
+ * @throws InputError listing every problem.
+ */
 export const read = (text: string, file = "scenario.yaml"): Understood =>
   requireValid(readScenario(text, file, loadCatalogue()));
 
-/** @throws InputProblems unless `hasim run` answers it. */
+/**
+ * Checks that `hasim run` can evaluate a parsed scenario.
+ * @throws InputError otherwise.
+ */
 export function requireSound(asked: Understood): void {
   if (!stackIn(asked)) questionIn(asked);
 }

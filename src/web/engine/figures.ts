@@ -26,25 +26,25 @@ import { type Ask, DEFAULT_ASK } from "../../study/method/ask.js";
 import { answerStack } from "../../study/stack/stackAnswer.js";
 import { type Draft, draftOf, PLAIN, read } from "./draft.js";
 
-/** What the page tells of the years. Unavailability, downtime and outages are those of one service. */
+/** The long-run metrics that the page shows. Unavailability, downtime and outages are per service. */
 export interface Figures
   extends Pick<Result, "unavailability" | "downtimePerYear" | "outagesPerYear" | "objectives" | "warnings"> {
   readonly forecast: ShownForecast | undefined;
   readonly name: string;
-  /** What its scenario says beyond that, field by field: it tells designs of one name apart. */
+  /** The scenario's other settings, field by field, which distinguish designs with the same name. */
   readonly fields: readonly string[];
   readonly services: number;
   readonly cost: Pick<StackResult["cost"], "infrastructure" | "outage" | "currency">;
-  /** How often a year a node that serves is taken for dead, as it stalls or its heartbeats get lost. */
+  /** How often per year an active node is falsely declared dead, because it stalls or its heartbeats are lost. */
   readonly falseFailovers: number;
-  /** What `hasim run` prints, in words and with --json; rough figures have none. */
+  /** The text and JSON output of `hasim run`. Rough estimates have none. */
   readonly printed?: { readonly text: string; readonly json: string };
 }
 
-/** A production forecast in the words of the command line. Downtimes are per year and service. */
+/** A production forecast, phrased as on the command line. Downtimes are per year and service. */
 export interface ShownForecast {
   readonly isModeled: boolean;
-  /** "cluster" or "stack", and its downtime without the environment. */
+  /** "cluster" or "stack". `alone` is its downtime without the environment. */
   readonly subject: string;
   readonly alone: string;
   readonly inProduction: string;
@@ -70,7 +70,10 @@ function showForecast(result: Forecasted, modeled: Result["downtimePerYear"]): S
 
 export const ROUGH: Partial<Ask> = { method: "crude", maxEvents: 20_000, mttfEvents: 1000 };
 
-/** The answer of `hasim run`; with a limit to the work, a first look at it. @throws InputProblems */
+/**
+ * Evaluates a scenario as `hasim run` does or, if `limit` is given, computes a rough first estimate.
+ * @throws InputError
+ */
 export function figuresOf(text: string, limit?: Partial<Ask>): Figures {
   const ask = { ...DEFAULT_ASK, ...limit };
   const asked = read(text);
@@ -117,7 +120,10 @@ export function figuresOf(text: string, limit?: Partial<Ask>): Figures {
 
 const UNTOLD = /^(title|description|architecture|nodes|expect|experiment)\b/;
 
-/** "takeover 5s", "detection heartbeat misses 3"; of a list its length. */
+/**
+ * Describes each field of a block, such as "takeover 5s" or "detection heartbeat misses 3". A list is described by its
+ * length.
+ */
 const fieldsOf = (block: Draft): string[] =>
   Object.entries(block).flatMap(([key, value]) => {
     const inner = Array.isArray(value) ? [value.length] : value instanceof Object ? fieldsOf(value) : [value];

@@ -19,19 +19,22 @@ import { type Cast, castOf } from "./cast.js";
 import { type Control, controlsOf, timeoutOf } from "./controls.js";
 import { type Draft, draftOf, read, requireSound } from "./draft.js";
 
-/** A setting, played: all that stage, time line and controls show. */
+/** One simulated experiment, with everything that the diagram, the timeline and the controls show. */
 export interface Play extends Cast {
   readonly setting: Setting;
   readonly title: string | undefined;
-  /** The clusters of a stack. */
+  /** The names of a stack's clusters. */
   readonly services: readonly string[];
-  /** The scenario that `hasim drill` tells the same of, and what it prints with --json. */
+  /** The scenario with which `hasim drill` gives the same result. `json` is that command's `--json` output. */
   readonly drill: string;
   readonly json: string;
   readonly result: ExperimentResult;
-  /** Its faults, and the second at which each strikes first. */
+  /** The injected faults, each with the second at which it first occurs. */
   readonly faults: readonly { readonly at: number; readonly fault: Fault }[];
-  /** Have its nodes a say among themselves, so that a link between them can be cut? And is all done against two writers? */
+  /**
+   * Whether the nodes decide among themselves, so that a partition can be simulated. `isSplitBrainGuarded` is true if
+   * both majority quorum and fencing are on.
+   */
   readonly divisible: boolean;
   readonly guarded: boolean;
   readonly timeout: number;
@@ -42,7 +45,10 @@ export interface Play extends Cast {
 
 const FIRST_FAILURE: Fault = { at: "2s", kind: "shutdown", target: "primary", for: "10min" };
 
-/** Plays a setting once; null where it names needs and no design. @throws InputProblems */
+/**
+ * Runs the experiment of a setup once. Returns null if the scenario has needs but no design.
+ * @throws InputError
+ */
 export function play(setting: Setting): Play | null {
   const asked = read(setting.scenario);
   if (asked.isForPlan) return null;
@@ -58,7 +64,8 @@ export function play(setting: Setting): Play | null {
     clusters.find((one) => one.cluster.nodes > 1) ??
     clusters[0];
   const divisible = takesQuorum(cluster.architecture);
-  // Cuts that were struck in another design do not come along; those that the scenario names itself stay.
+  // Partitions injected into a previous design are dropped if this one cannot have them. Those in the scenario itself
+  // stay.
   const struck = setting.faults?.filter(({ kind }) => divisible || cluster.experiment || kind !== "partition");
   const { drill, faults, scenario, design } = drilled(cluster, { ...setting, faults: struck });
   const result = playExperiment(scenario, design, scenario.experiment!);
@@ -84,7 +91,7 @@ export function play(setting: Setting): Play | null {
   };
 }
 
-/** The platform of a drill, under the first design that it runs. */
+/** Converts a platform drill into a scenario with the first architecture that the platform can run. */
 function onCluster({ title, seed, drill }: Draft): Draft {
   const [trait = "sharesLoad"] = platformNamed(drill.platform).runs;
   const architecture = ARCHITECTURES.find((design) => design[trait])!.name;
@@ -93,7 +100,7 @@ function onCluster({ title, seed, drill }: Draft): Draft {
 
 const STAND_IN = { cluster: { architecture: ARCHITECTURES.find(({ strategy }) => strategy === "none")!.name } };
 
-/** What can be put on the stage: the cluster of a scenario, or each one of a stack as if it stood alone. */
+/** Lists the clusters that can be displayed: the scenario's own, or each of a stack's as if it stood alone. */
 function clustersOf({ stack }: Scenario, whole: Draft): { service?: string; cluster: Draft }[] {
   if (!stack) return [{ cluster: whole }];
   const clusters = stack.members.flatMap(({ name, own }) => {
@@ -104,15 +111,15 @@ function clustersOf({ stack }: Scenario, whole: Draft): { service?: string; clus
   return clusters.length > 0 ? clusters : [STAND_IN];
 }
 
-/** Asked of the design, as only it knows. */
+/** Checks whether an architecture accepts a quorum section, by trying to resolve it with one. */
 function takesQuorum(architecture: string): boolean {
   const asked = readScenario(JSON.stringify({ architecture, quorum: {} }), "", loadCatalogue());
   return "scenario" in asked && !("complaints" in designOf(asked.scenario));
 }
 
-/** A cluster with its experiment, to be played once and not judged. Faults are left out that find nothing to strike in it. */
+/** Builds a single-trial experiment without thresholds for a cluster. Faults that have no target in it are dropped. */
 function drilled(cluster: Draft, setting: Setting): Question & { drill: string; faults: readonly Fault[] } {
-  // The environment counts over the years; on the stage only the faults that are injected happen.
+  // The environment counts only in the long-run metrics. In the playback, only injected faults occur.
   const { expect, drill: _, objectives, environment, experiment = {}, ...design } = cluster;
   const { trials, thresholds, steadyState, lasts, faults: own, ...how } = experiment;
   const faults: readonly Fault[] = setting.faults?.length ? setting.faults : (own ?? [FIRST_FAILURE]);
@@ -134,7 +141,7 @@ function drilled(cluster: Draft, setting: Setting): Question & { drill: string; 
   }
 }
 
-/** What comes of the last fault. */
+/** What the last injected fault led to. */
 interface Outcome {
   readonly kind: "split brain" | "failover" | "no failover";
   readonly text: string;

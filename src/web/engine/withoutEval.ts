@@ -1,4 +1,4 @@
 import { z } from "zod";
 
-// The page's policy lets no text be run as code. Zod has to know before the first schema is made.
+// The page's Content Security Policy forbids `eval`. Zod must be told before the first schema is created.
 z.config({ jitless: true });

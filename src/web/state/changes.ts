@@ -16,18 +16,21 @@ downtimeCost: $500/min
 `,
 };
 
-/** For what is answered at once; long work has threads of its own. */
+/** The worker for calls that return at once. Long computations have their own workers. */
 export const quick = new Thread();
 
-/** What the reader has to be told: why something was not done, or what was done besides. */
+/** The message shown to the user: why something was not done, or what else was done. */
 export const notice = signal("");
-/** Values of controls that the stage does not show yet. */
+/** Control values that the playback does not reflect yet. */
 export const pending = signal<Readonly<Record<string, string | undefined>>>({});
 export const changesUnderWay = signal(0);
 
 let last = Promise.resolve();
 
-/** Each change starts from what the one before has left; one that fails leaves all as it was. */
+/**
+ * Queues a change, so that each starts from the state the previous one left. A change that fails leaves the state
+ * untouched.
+ */
 function inTurn(change: () => Promise<void>): Promise<void> {
   changesUnderWay.value++;
   notice.value = "";
@@ -40,7 +43,7 @@ function inTurn(change: () => Promise<void>): Promise<void> {
   return last;
 }
 
-/** Puts a setting on the stage beside another future, and plays it from a moment, or else from shortly before its last fault. */
+/** Displays a setup next to another playback, and plays it from `from` or else from shortly before its last fault. */
 async function stage(setting: Setting, other: Play | undefined, from?: number): Promise<void> {
   const play = await quick.ask("play", setting);
   if (!play) return stageAdvice(setting.scenario);
@@ -54,7 +57,7 @@ async function stage(setting: Setting, other: Play | undefined, from?: number): 
   quick.ask("roughFigures", scenario).then((found) => learn(scenario, found), tooSoon);
 }
 
-/** Needs name no design: the one that a plan advises is played once it is found. */
+/** Handles a scenario that has needs but no design, by playing the recommended design once the planner has found it. */
 async function stageAdvice(needs: string): Promise<void> {
   if (!shown.value) await stage(STARTER, undefined, 0);
   notice.value = "This scenario asks what to build. Another design plays until the advice is found.";
@@ -64,19 +67,19 @@ async function stageAdvice(needs: string): Promise<void> {
   });
 }
 
-/** Begins anew with a setting. */
+/** Plays a setup from the start, with nothing to compare it to. */
 export const show = (setting: Setting): Promise<void> => inTurn(() => stage(setting, undefined, 0));
 
-/** The scenario as it was written by hand. Faults that it names itself win over those struck. */
+/** Applies a hand-edited scenario. Faults in the text take precedence over those injected on the page. */
 export const rewrite = (scenario: string): Promise<void> =>
   inTurn(() => {
     const { service, faults } = shown.value!.setting;
     return stage({ scenario, service, faults: /\bexperiment"?:/i.test(scenario) ? undefined : faults }, shown.value, 0);
   });
 
-/** From this moment on the future is another one. */
+/** Injects a fault at the current playback time, replacing all later faults. */
 export function strike(fault: Omit<Fault, "at">): Promise<void> {
-  // In the next millisecond, so that what has just happened stays in the past.
+  // Use the next millisecond, so that what has just happened stays in the past.
   const at = Math.floor(moment.value * 1000 + 1.5) / 1000;
   return inTurn(() => {
     const { setting, faults } = shown.value!;
@@ -85,7 +88,10 @@ export function strike(fault: Omit<Fault, "at">): Promise<void> {
   });
 }
 
-/** Sets a control. Of the values that a slider passes the latest is played, beside the future from which it set out. */
+/**
+ * Sets a control and plays the changed design. While a slider moves, only its latest value is played, and compared with
+ * the `baseline` it started from.
+ */
 export function set(name: string, value: string, setOut?: Play): Promise<void> {
   pending.value = { ...pending.value, [name]: value };
   const isLatest = () => pending.value[name] === value;
@@ -123,7 +129,7 @@ export const toSend = (): Sent => ({
   answers: answers.value,
 });
 
-/** Opens what was sent; where that fails and the stage is empty, what the page came with. */
+/** Restores shared page state. If that fails and nothing is displayed yet, it plays `fallback`. */
 export const open = (sent: () => Promise<Sent>, otherwise: Setting): Promise<void> =>
   inTurn(async () => {
     try {

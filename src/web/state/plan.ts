@@ -3,7 +3,7 @@ import type { Advice } from "../engine/advice.js";
 import { Thread } from "../thread.js";
 
 export const answers = signal<Readonly<Record<string, string>>>({});
-/** The advice, or why there is none yet. */
+/** The planner's recommendation, or a message that says why there is none yet. */
 export const advice = signal<Advice | string>("");
 
 const thread = new Thread();
@@ -13,7 +13,10 @@ export function forgetAdvice(): void {
   advice.value = "";
 }
 
-/** @returns the scenario of the design that is advised, if one is. */
+/**
+ * Runs the planner, canceling any earlier run.
+ * @returns the scenario of the recommended design, or null if there is none.
+ */
 export async function decide(needs: string): Promise<string | null> {
   thread.abandon();
   advice.value = "Weighing the designs…";

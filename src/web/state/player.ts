@@ -2,7 +2,7 @@ import { batch, computed, effect, signal } from "@preact/signals";
 import { Axis } from "../axis.js";
 import type { Play } from "../engine/play.js";
 
-/** What is on the stage, and the future that the last change has left. */
+/** The playback on display. `previousPlayback` is the one from before the last change. */
 export const shown = signal<Play>();
 export const before = signal<Play>();
 
@@ -18,7 +18,7 @@ export function goTo(time: number): void {
   });
 }
 
-/** Who asks for no motion is shown the next fault, and steps on from there. */
+/** Starts playing from `time`. If the user prefers reduced motion, it pauses at the next fault instead. */
 export function playFrom(time: number): void {
   const isStill = matchMedia("(prefers-reduced-motion: reduce)").matches;
   goTo(isStill ? (shown.value?.result.faults.find(({ at }) => at >= time)?.at ?? time) : time);
@@ -34,7 +34,7 @@ const events = computed(() => new Axis([shown.value!.result.timeline]).moments);
 export const stepForward = (): void => goTo(events.value.find((at) => at > moment.value) ?? axis.value.end);
 export const stepBack = (): void => goTo(events.value.findLast((at) => at < moment.value) ?? 0);
 
-/** A page that was hidden goes on where it was. */
+/** Limits the time step, so that a page that was hidden resumes where it was. */
 const LONGEST_FRAME = 0.25;
 
 effect(() => {

@@ -5,28 +5,28 @@ import { before, shown } from "./player.js";
 
 export const MOST_KEPT = 6;
 
-/** Scenarios kept to be compared. */
+/** The scenarios kept for comparison. */
 export const kept = signal<readonly string[]>([]);
-/** By the text of a scenario: its figures, or why it has none. */
+/** The long-run metrics of each scenario, keyed by its text. `errorsByScenario` says why a scenario has none. */
 export const figures = signal<ReadonlyMap<string, Figures>>(new Map());
 export const refusals = signal<ReadonlyMap<string, string>>(new Map());
 
-/** Fine figures are never replaced. */
+/** Stores a scenario's metrics, unless its final metrics are already known. */
 export function learn(scenario: string, found: Figures): void {
   if (!figures.value.get(scenario)?.printed) figures.value = new Map(figures.value).set(scenario, found);
 }
 
-/** Where a look that is cut short fails, the fine figures still come, or the reason why not. */
+/** Ignores the failure of a time-limited estimate. The full run still delivers the metrics, or the error. */
 export const tooSoon = (): void => {};
 
-/** The first scenario in sight that still lacks its fine figures. */
+/** The first displayed scenario that still lacks its final metrics. */
 export const wanted = computed(() =>
   [shown.value?.setting.scenario, before.value?.setting.scenario, ...kept.value].find(
     (scenario) => scenario !== undefined && !figures.value.get(scenario)?.printed && !refusals.value.has(scenario),
   ),
 );
 
-/** Milliseconds for which a slider must rest before long work is begun. */
+/** How long a slider must rest before a long computation starts. */
 const AT_REST = 250;
 const thread = new Thread();
 

@@ -12,7 +12,7 @@ const VERDICTS = { met: "good", missed: "bad", undecided: "doubt" };
 export function Answer({ play }: { play: Play }) {
   const { scenario } = play.setting;
   const found = figures.value.get(scenario);
-  // While a slider moves, the last figures stay in grey until the next are there.
+  // While a slider moves, the previous metrics stay grayed out until the next ones arrive.
   const last = useRef(found);
   last.current = found ?? (refusals.value.has(scenario) ? undefined : last.current);
   const refusal = refusals.value.get(scenario);
@@ -57,7 +57,10 @@ export function Answer({ play }: { play: Play }) {
   );
 }
 
-/** The downtime of the cluster alone beside what to expect in production, and a heading for the figures that follow. */
+/**
+ * Shows the downtime of the cluster alone next to the forecast for production, and a heading for the metrics that
+ * follow.
+ */
 function BothNumbers({ isModeled, subject, alone, inProduction, context }: ShownForecast) {
   return (
     <>
@@ -88,7 +91,7 @@ function Headlines({ unavailability, downtimePerYear, outagesPerYear, cost, serv
   );
 }
 
-/** A figure in the words of `run`, with its interval in small. */
+/** Shows a metric formatted as in `run`, with its confidence interval in small print. */
 function Figure({ name, told }: { name: string; told: string }) {
   const [value, ...interval] = told.split(/ (?=\()/);
   return (

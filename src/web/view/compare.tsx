@@ -4,7 +4,7 @@ import type { Play } from "../engine/play.js";
 import { show } from "../state/changes.js";
 import { figures, kept, MOST_KEPT, refusals } from "../state/years.js";
 
-/** Of one service, so that five on six nodes can be held against five pairs. */
+/** Returns the annual cost per service, so that five services on six nodes can be compared with five pairs. */
 const costOf = ({ cost, services }: Figures): number => (cost.infrastructure + (cost.outage?.mean ?? 0)) / services;
 
 export function Compare({ play }: { play: Play }) {
@@ -99,7 +99,7 @@ function Chart({ all, current }: { all: readonly string[]; current: string }) {
   );
 }
 
-/** A bar from nothing to the mean, and the interval as a line across its end. */
+/** Draws a bar from zero to the mean, with the confidence interval as a line across its end. */
 function Bar({
   mean,
   low = 0,

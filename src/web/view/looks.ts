@@ -1,7 +1,7 @@
 import type { LaneState } from "../../cluster/trace/lanes.js";
 import type { RequestsSpan } from "../../results/drill.js";
 
-/** The class that paints a state, and the sign that tells it without colour. */
+/** The CSS class that colors each state, and the symbol that identifies it without color. */
 export const LOOKS: Readonly<Record<LaneState, readonly [tone: string, sign: string]>> = {
   serves: ["good", "✓"],
   "one of two writers": ["alarm", "!!"],
@@ -22,7 +22,7 @@ export const LOOKS: Readonly<Record<LaneState, readonly [tone: string, sign: str
   "two at once": ["alarm", "!!"],
 };
 
-/** What clients feel of a stretch of time. */
+/** Describes what clients experience during an interval, as a CSS class and a label. */
 export function felt({ offered, failed, queued }: RequestsSpan): { tone: string; text: string } {
   const lost = offered > 0 ? Math.round((100 * failed) / offered) : 0;
   if (lost === 100) return { tone: "bad", text: "✕ failed" };

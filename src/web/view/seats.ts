@@ -1,14 +1,14 @@
 import type { Actor, Place } from "../engine/cast.js";
 
-/** From the middle of a node down to the network. */
+/** The distance from the center of a node down to the network line. */
 export const TO_NETWORK = 104;
 const NARROWEST = 104;
 const WIDEST = 260;
 const CLIENTS = 88;
-/** Room above a node for each place that it stands in. */
+/** The height reserved above a node for each failure domain that contains it. */
 const HEADING = 26;
 
-/** Where nodes stand on a stage so wide, in rows; the frames of their places, and the network that joins them. */
+/** Lays out nodes in rows that fit `width`, with frames for their failure domains and the network that joins them. */
 export function seated(actors: readonly Actor[], width: number) {
   const rows = Math.ceil(actors.length / Math.max(1, Math.floor(width / NARROWEST)));
   const inRow = Math.ceil(actors.length / rows);

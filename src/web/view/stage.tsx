@@ -11,7 +11,9 @@ import { felt, LOOKS } from "./looks.js";
 import { seated, TO_NETWORK } from "./seats.js";
 import { CUT, DISK, hit, way } from "./strikes.js";
 
-/** The cluster at the moment that is shown. All that moves goes by that moment, and so stands still with it. */
+/**
+ * Draws the cluster at the current playback time. All animation derives from that time, so it pauses with the playback.
+ */
 export function Stage({ play }: { play: Play }) {
   const { box, width } = useWidth();
   const { seats, frames, network, height } = seated(play.actors, width);
@@ -66,7 +68,7 @@ export function Stage({ play }: { play: Play }) {
   );
 }
 
-/** The width of a box in sixteenths of its letters' size, so that a drawing grows with the text around it. */
+/** Measures an element's width in sixteenths of its font size, so that the drawing scales with the surrounding text. */
 function useWidth() {
   const box = useRef<HTMLDivElement>(null);
   const width = useSignal(800);
@@ -89,7 +91,10 @@ const hitAt = ({ hits }: Actor, kind: string, now: number) =>
 
 const isDown = (actor: Actor, now: number): boolean => /^(failed|restarts)/.test(spanAt(actor.spans, now).state);
 
-/** The tone of the requests that go to a node: also to one that served, until its failure is seen. */
+/**
+ * Returns the CSS class of the requests flowing to a node, if any. They keep flowing to a failed node until the failure
+ * is detected.
+ */
 function requestsTo({ spans }: Actor, now: number): string | undefined {
   const span = spanAt(spans, now);
   if (span.state === "serves") return "good";
@@ -97,7 +102,10 @@ function requestsTo({ spans }: Actor, now: number): string | undefined {
   return isMissed || span.state === "one of two writers" ? "bad" : undefined;
 }
 
-/** The share of the ring around a node that is drawn: a time-out runs out, a takeover fills it. */
+/**
+ * Returns the fraction of the ring around a node to draw. It empties as a timeout runs out, and fills during a
+ * failover.
+ */
 function arcOf(actor: Actor, now: number, timeout: number): number {
   const { state, from, to } = spanAt(actor.spans, now);
   const done = (now - from) / (to - from);
@@ -157,7 +165,7 @@ function Server({ actor, now, timeout }: { actor: Actor; now: number; timeout: n
   );
 }
 
-/** A node's wire to the others, with its heartbeat on it. */
+/** Draws a node's network link, with its heartbeat moving along it. */
 function Link({ actor, now, beat }: { actor: Actor; now: number; beat: number }) {
   const top = TO_NETWORK - 27;
   const isCut = hitAt(actor, CUT.kind, now) !== undefined;
@@ -178,7 +186,7 @@ function Link({ actor, now, beat }: { actor: Actor; now: number; beat: number })
   );
 }
 
-/** Something in the drawing that can be struck, by a click or a key. */
+/** Wraps a part of the drawing in which a fault can be injected, by mouse or keyboard. */
 function Target({ label, act, children }: { label: string; act(): void; children: ComponentChildren }) {
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== "Enter" && event.key !== " ") return;
@@ -186,7 +194,7 @@ function Target({ label, act, children }: { label: string; act(): void; children
     act();
   };
   return (
-    // biome-ignore lint/a11y: SVG has no button, and spells tabindex in small letters.
+    // biome-ignore lint/a11y: SVG has no button, and spells tabindex in lowercase.
     <g class="target" role="button" tabindex={0} onClick={() => act()} onKeyDown={onKeyDown}>
       <title>{label}</title>
       {children}
@@ -194,7 +202,7 @@ function Target({ label, act, children }: { label: string; act(): void; children
   );
 }
 
-/** What is true of all nodes together. */
+/** Shows the state of the cluster as a whole: network, quorum, fencing and data. */
 function Facts({ play: { result, actors, witness, fencing, data }, now }: { play: Play; now: number }) {
   const [network, quorum] = ["network", "quorum"].map((name) => {
     const lane = result.lanes.find((one) => one.name === name);

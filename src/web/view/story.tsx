@@ -10,12 +10,12 @@ const Told = ({ what, subject, detail }: Happening) => (
   </span>
 );
 
-/** What just happened. It is read aloud step by step, not while it rushes by. */
+/** Shows the most recent events. Screen readers announce them when stepping, but not during playback. */
 export function Sentence({ play: { result } }: { play: Play }) {
   const past = result.timeline.filter(({ at, what }) => at <= moment.value && what !== "heartbeat");
   const latest = past.filter(({ at }) => at === past.at(-1)!.at).slice(-3);
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a long one is scrolled by keys.
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: long text is scrolled with the keyboard.
     <p tabIndex={0} class="sentence" aria-live={isPlaying.value ? "off" : "polite"}>
       {latest.length === 0 && <span>All is well: {result.experiment.understood}.</span>}
       {latest.map((one, i) => (

@@ -17,7 +17,7 @@ const WAYS = [
   { verb: "gently stop", kind: "stop", lasts: "1min" },
 ];
 
-/** What a click on a node or a place does. */
+/** The fault that a click on a node or failure domain injects. */
 export const way = signal(KILL);
 
 export function hit(target: NonNullable<Fault["target"]>, { kind, lasts } = way.value): void {
@@ -57,7 +57,7 @@ export function Strikes() {
 
 const EXAMPLES = { "Kill the leader": KILL, "Freeze it for 5 s": FREEZE, "Cut the network": CUT };
 
-/** Stories to begin with, each of one fault; of a stack also the choice of the service. */
+/** Shows buttons that each play one example fault and, for a stack, a selector for the service. */
 export function Examples({ play: { setting, services, divisible } }: { play: Play }) {
   return (
     <div class="row">

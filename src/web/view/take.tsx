@@ -24,7 +24,7 @@ async function copyLink(): Promise<void> {
   }
 }
 
-/** This page as a file that opens as it stands now. */
+/** Downloads the page as a file that opens in its current state. */
 function savePage(): void {
   const copy = document.documentElement.cloneNode(true) as HTMLElement;
   copy.querySelector("#page")!.replaceChildren();
@@ -75,7 +75,9 @@ export function Take({ play: { setting, drill, json } }: { play: Play }) {
   );
 }
 
-/** A command that tells what the page does, with its file and its answer to be saved. */
+/**
+ * Shows the command that gives the same result as the page, with buttons to save its input file and its JSON output.
+ */
 export const Command = ({
   name,
   file,

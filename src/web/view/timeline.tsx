@@ -80,7 +80,9 @@ function NextStep({ play: { outcome, faults, divisible, guarded, controls } }: {
   );
 }
 
-/** What clients feel from change to change, and over it the times of two writers, which they do not feel. */
+/**
+ * Lists the segments of what clients experience, overlaid with the periods of split brain, which they do not notice.
+ */
 function feltIn({ requests, lanes }: ExperimentResult): Stretch[] {
   const changes = requests
     .map((span) => ({ from: span.from, ...felt(span) }))
@@ -114,7 +116,7 @@ function Lane({ name, stretches }: { name: string; stretches: readonly Stretch[]
 
 const KEYS: Readonly<Record<string, () => void>> = { ArrowLeft: stepBack, ArrowRight: stepForward, " ": playOrPause };
 
-/** A slider that lies over the lanes. */
+/** Draws the playback cursor, a slider that lies over the lanes. */
 function Cursor() {
   const place = axis.value.placeOf(moment.value) / axis.value.length;
   const onKeyDown = (event: KeyboardEvent) => {

@@ -29,7 +29,7 @@ export const builder = (yargs: Argv): Argv =>
       "nodes for three years",
     );
 
-/** Says how many nodes there have to be, and from when on. */
+/** Computes how many nodes are needed, and from when. */
 export async function handler(flags: Flags): Promise<number> {
   const pictures = await picturesAsked(flags);
   const file = flags.scenario as string | undefined;

@@ -15,7 +15,9 @@ export const builder = (yargs: Argv): Argv =>
     .positional("scenario", { type: "string", describe: "file to write", default: "hasim.yaml" })
     .example("$0 init shop.yaml", "asks, writes shop.yaml and answers it");
 
-/** Asks, writes, and hands the scenario to the command that answers it, whose exit code it takes. */
+/**
+ * Interviews the user, writes the scenario, then runs the matching command on it and returns that command's exit code.
+ */
 export async function handler(flags: Record<string, unknown>): Promise<number> {
   const file = newFile(flags);
   requireTerminal();
@@ -28,7 +30,7 @@ export async function handler(flags: Record<string, unknown>): Promise<number> {
   return status ?? Exit.INTERRUPTED;
 }
 
-/** What was answered is not lost with a disk that is full by now: it is printed instead. */
+/** Writes the scenario. If that fails, as on a full disk, it is printed so that the answers are not lost. */
 function keepAnswers(file: string, text: string): void {
   try {
     writeWhole(file, text);
@@ -38,7 +40,10 @@ function keepAnswers(file: string, text: string): void {
   }
 }
 
-/** What somebody has written before stays. @throws InputProblems */
+/**
+ * Returns the file to write.
+ * @throws InputError if it already exists.
+ */
 function newFile(flags: Record<string, unknown>): string {
   const file = fileToWrite(flags, "scenario", [".yaml", ".yml"])!;
   if (existsSync(file))
@@ -46,7 +51,10 @@ function newFile(flags: Record<string, unknown>): string {
   return file;
 }
 
-/** @throws InputProblems where nobody could answer. */
+/**
+ * Checks that a user can answer questions.
+ * @throws InputError if there is no terminal.
+ */
 function requireTerminal(): void {
   if (process.stdin.isTTY && process.stdout.isTTY) return;
   throw inputProblem(

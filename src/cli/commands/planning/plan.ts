@@ -42,7 +42,7 @@ export const builder = (yargs: Argv): Argv =>
     .example("$0 plan --rto 48h", "two days to recover: what does it take?")
     .example("$0 plan --rto 60s --downtime-cost '$200/min'", "a minute, and downtime has a price");
 
-/** Plans, and says in the exit code whether anything considered will do. */
+/** Computes a plan. The exit code says whether any candidate meets the requirements. */
 export async function handler(flags: Flags): Promise<number> {
   const pictures = await picturesAsked(flags);
   const out = fileToWrite(flags, "out", [".yaml", ".yml"]);
@@ -68,7 +68,10 @@ export async function handler(flags: Flags): Promise<number> {
   return planned.recommendation ? Exit.DONE : Exit.MISSED;
 }
 
-/** How the plan is told. @throws InputProblems where that is asked for in two ways. */
+/**
+ * Returns the formatter for the output mode that the flags select.
+ * @throws InputError if they select two.
+ */
 function tellerFor(flags: Flags, before: PlanResult | undefined): (planned: PlanResult) => string {
   const asked = ["json", "buy", "diff", "details"].filter((flag) => flags[flag]);
   if (asked.length > 1)
@@ -83,7 +86,10 @@ function tellerFor(flags: Flags, before: PlanResult | undefined): (planned: Plan
   return (planned) => told(flags, planned, jsonText, inWords);
 }
 
-/** @throws InputProblems when the file holds no plan. */
+/**
+ * Reads a saved plan.
+ * @throws InputError if the file does not contain one.
+ */
 function planIn(file: string): PlanResult {
   const plan = savedPlan(readText(file));
   if (plan && "newer" in plan)
@@ -97,9 +103,9 @@ function planIn(file: string): PlanResult {
 }
 
 /**
- * The plan of a file, or of flags alone.
+ * Computes the plan for a file, or for flags alone.
  * @param listsWarnings whether the output shows the warnings of the recommendation.
- * @throws InputProblems
+ * @throws InputError
  */
 function planFor(file: string | undefined, overrides: Overrides, listsWarnings: boolean): PlanResult {
   const text = file === undefined ? "needs: {}" : readText(file);

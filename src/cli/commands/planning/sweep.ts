@@ -25,7 +25,7 @@ export const command = "sweep [scenario]";
 export const isLong = true;
 export const describe = "vary some fields and answer every combination: a table, CSV, a chart";
 
-/** The mean time to the first outage is no column here. */
+/** A small budget suffices, because a sweep does not show the mean time to the first outage. */
 const MTTF_EVENTS = 1_000;
 
 const VARY =
@@ -53,7 +53,7 @@ export const asked = (flags: Flags) =>
     () => picturesAsked(flags),
   );
 
-/** Answers every combination; 1 when objectives are stated and none meets them. */
+/** Evaluates every combination. The exit code is 1 if there are objectives and no combination meets them. */
 export async function handler(flags: Flags): Promise<number> {
   const [{ vary, questions }, ask, csv, pictures] = await asked(flags);
   const found = sweep(vary, questions, { ...ask, mttfEvents: MTTF_EVENTS });
@@ -66,7 +66,10 @@ export async function handler(flags: Flags): Promise<number> {
   return rowsOf(found).some(willDo) ? Exit.DONE : Exit.MISSED;
 }
 
-/** The question of each place. @throws InputProblems with those of the first one when there is none that can be answered. */
+/**
+ * Reads the query for each sweep point.
+ * @throws InputError with the first point's problems if no point is valid.
+ */
 function questionsAt(places: readonly Place[], flags: Flags): Asked[] {
   const overrides = overridesOf(flags);
   const questions = places.map((place) => {

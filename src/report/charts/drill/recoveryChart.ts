@@ -4,10 +4,10 @@ import { type Chart, drawLabels, layer, titled, WIDTH } from "../chart.js";
 import { BLUE } from "../style/theme.js";
 
 const ROOM = WIDTH - 70;
-/** An objective further to the right than so many times the longest recovery would leave no room for them. */
+/** An RTO greater than this multiple of the longest recovery is not marked, because it would squeeze the histogram. */
 const FAR = 3;
 
-/** Trials of a drill on a platform by their time to recover; half of them, 95 % and the objective are marked. */
+/** Creates a histogram of the time to recover in a platform drill's trials, with the median, p95 and RTO marked. */
 export function recoveryChart(result: DrillResult): Chart {
   const { scenario, platform, fault, lasts, histogram, timeToRecover, trials, notRecovered, rto } = result;
   const bins = histogram.map(widened);
@@ -45,7 +45,7 @@ export function recoveryChart(result: DrillResult): Chart {
   };
 }
 
-/** A line with its name beside its upper end; each name a line lower, so that none lies on another. */
+/** Creates a vertical line with a label at its top. Each label is one row lower than the last, so that none overlap. */
 function markedAt(mark: { readonly at: number; readonly text: string }, row: number, x: object, isRight: boolean) {
   const along = { ...x, field: "at" };
   const side = isRight ? { align: "right", dx: -4 } : { align: "left", dx: 4 };
@@ -55,7 +55,7 @@ function markedAt(mark: { readonly at: number; readonly text: string }, row: num
   ];
 }
 
-/** Times that are all alike make a bin of no width: it is drawn a hundredth wide. */
+/** Widens a zero-width bin, which occurs when all times are equal, to 1% of its value. */
 function widened({ from, to, count }: DrillResult["histogram"][number]) {
   const margin = from === to ? from / 200 : 0;
   return { from: from - margin, to: to + margin, count };

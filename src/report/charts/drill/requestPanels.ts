@@ -7,10 +7,13 @@ const HEIGHT = 110;
 
 const FAILED = "failed";
 
-/** Requests served and failed, as shares of those that come; what two writers take cannot all be kept. */
+/**
+ * Creates the drill chart's panel of served and failed requests, as fractions of the offered load. Requests served
+ * during split brain are marked, because their writes cannot all be kept.
+ */
 export function requestsPanel(requests: readonly RequestsSpan[], window: Window, isLast: boolean) {
   const pixel = (window.to - window.from) / window.width;
-  // Requests that fail for a moment only are seen all the same.
+  // Brief failures are drawn at least one pixel wide.
   const seen = (one: Fate) => (one.fate === FAILED ? { ...one, to: Math.max(one.to, one.from + pixel) } : one);
   const values = joined(fatesOf(requests, window)).map((one) => inUnit(seen(one), window));
   const colours = { served: COLOURS[0], [`served by ${RIVALS}`]: ALARM, [FAILED]: COLOURS[1] };
@@ -70,7 +73,7 @@ function fatesOf(requests: readonly RequestsSpan[], window: Window): Fate[] {
   return [...served, ...failed].filter(({ low, high }) => high > low);
 }
 
-/** What follows one another without a difference that could be seen, as one. */
+/** Merges consecutive bands whose difference would not be visible. */
 function joined(fates: readonly Fate[]): Fate[] {
   const all: Fate[] = [];
   for (const next of fates) {
@@ -89,7 +92,7 @@ const SOLID = [1, 0];
 const DASHED = [4, 2];
 const SHARES = { format: "~%", values: [0, 0.5, 1] };
 
-/** What requests take, on average and for all but one in a hundred. */
+/** Creates the drill chart's panel of mean and p99 request latency. */
 export function latencyPanel(requests: readonly RequestsSpan[], window: Window) {
   const kinds = ["mean", "99 % within"];
   const spans = within(requests, window).map((one) => inUnit(one, window));
@@ -123,7 +126,7 @@ export function latencyPanel(requests: readonly RequestsSpan[], window: Window) 
   };
 }
 
-/** The requests of the stretch that is drawn. */
+/** Clips request spans to the time window that is drawn. */
 const within = (requests: readonly RequestsSpan[], { from, to }: Window) =>
   requests
     .filter((span) => span.to > from && span.from < to)

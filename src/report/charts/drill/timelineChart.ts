@@ -8,11 +8,11 @@ import { timeUnitFor } from "../style/time.js";
 import { latencyPanel, requestsPanel } from "./requestPanels.js";
 import { ALARM, RIVALS, rivalry, rivalryTold, timeOf, type Window } from "./window.js";
 
-/** Rows drawn; of more, those in which something changes come first. */
+/** The maximum number of timeline rows. If there are more, only those whose state changes are drawn. */
 const MOST_ROWS = 24;
 const WIDEST = 170;
 
-/** States that are as they should be are drawn in grey: what has a colour is what happens. */
+/** States that need no attention are gray, so that color marks what is happening. */
 const QUIET: readonly string[] = ["stands by", "whole", "held", "one at most"] satisfies LaneState[];
 const LOUD: Readonly<Record<string, string>> = {
   serves: COLOURS[0],
@@ -33,8 +33,8 @@ const LOUD: Readonly<Record<string, string>> = {
 };
 
 /**
- * The first playing of a drill over time: what befell it, what each node, the network and the quorum did, and what requests
- * felt. Where two nodes wrote at once, that lies over all of it.
+ * Creates the timeline of a drill's first trial: the injected faults, the state of each node, the network and the
+ * quorum, and the effect on requests. Split brain is marked across all panels.
  */
 export function timelineChart(result: ExperimentResult): Chart {
   const { scenario, experiment, requests } = result;
@@ -57,7 +57,7 @@ export function timelineChart(result: ExperimentResult): Chart {
   return { title: titled(scenario, subtitle), spacing: 12, vconcat: panels, resolve };
 }
 
-/** Faults told one by one. */
+/** The maximum number of faults that are listed individually. */
 const MOST_FAULTS = 6;
 
 function toldOf(faults: ExperimentResult["experiment"]["faults"]): string {
@@ -68,7 +68,10 @@ function toldOf(faults: ExperimentResult["experiment"]["faults"]): string {
 const told = ({ at, kind, target, told: more }: ExperimentResult["experiment"]["faults"][number]): string =>
   [kind, target, "at", formatDuration(at), more].filter((part) => part !== "").join(" ");
 
-/** From a little before the first fault to a little after the last change: all of a long experiment would hide it. */
+/**
+ * Chooses the time range from shortly before the first fault to shortly after the last change. Drawing all of a long
+ * experiment would hide the events.
+ */
 function span({ faults, lanes, requests, experiment: { lasts } }: ExperimentResult): [number, number] {
   const first = Math.min(lasts, ...faults.map(({ at }) => at));
   const changes = [...lanes.flatMap(({ spans }) => spans.slice(1)), ...requests.slice(1)].map(({ from }) => from);
@@ -82,7 +85,7 @@ interface Row {
   readonly spans: readonly { readonly from: number; readonly to: number; readonly state: string }[];
 }
 
-/** What befell it: from the fault to its being noticed, and from there to full service. */
+/** Builds the timeline rows for injected faults: from injection to detection, and from detection to full service. */
 function faultLanes({ faults }: ExperimentResult, end: number): Row[] {
   const ownName = ({ kind, target }: (typeof faults)[number]) => `${kind} ${target}`;
   const isCrowded = new Set(faults.map(ownName)).size > MOST_FAULTS;

@@ -3,19 +3,19 @@ import { drawLabels, LARGE, layer } from "../chart.js";
 import { textWidth } from "../style/textWidth.js";
 import { COLOURS } from "../style/theme.js";
 
-/** What the panels of a drill share: the stretch of time that is drawn, in the unit of its axis. */
+/** The time range, size and axis unit shared by all panels of a drill's timeline chart. */
 export interface Window {
   readonly from: number;
   readonly to: number;
   readonly width: number;
-  /** Room to the left of the plot, where the names of the rows are. */
+  /** The width reserved for row labels to the left of the plot, in pixels. */
   readonly names: number;
   readonly unit: { readonly name: string; readonly seconds: number };
-  /** When two wrote at once. */
+  /** The periods in which two nodes accepted writes at once. */
   readonly rivals: readonly { readonly from: number; readonly to: number }[];
 }
 
-/** Time along a panel; only the last one of several tells it. */
+/** Creates the time axis encoding of a timeline panel. Only the last panel shows the labels and title. */
 export const timeOf = ({ from, to, unit }: Window, isLast: boolean) => ({
   type: "quantitative",
   title: isLast ? `${unit.name} from the start` : null,
@@ -23,14 +23,17 @@ export const timeOf = ({ from, to, unit }: Window, isLast: boolean) => ({
   axis: isLast ? {} : { labels: false, ticks: false, domain: false },
 });
 
-/** Two writers at once, in one word and one colour that nothing else has. */
+/**
+ * The state name for a node that writes during split brain. It is drawn in `SPLIT_BRAIN_COLOR`, which nothing else
+ * uses.
+ */
 export const RIVALS = "one of two writers";
 export const ALARM = COLOURS[2];
 
 const drawnRivals = ({ rivals, unit, from, to }: Window) =>
   rivals.map((one) => ({ from: Math.max(from, one.from) / unit.seconds, to: Math.min(to, one.to) / unit.seconds }));
 
-/** When two writers begin and end to write at once, over the whole height of a panel. */
+/** Creates full-height lines at the start and end of each split brain. */
 export function rivalry(window: Window, x: object) {
   const values = drawnRivals(window);
   const edge = (field: string) =>
@@ -38,14 +41,14 @@ export function rivalry(window: Window, x: object) {
   return [edge("from"), edge("to")];
 }
 
-/** The same in words, above the panel: the loudest there are. */
+/** Creates a prominent label above a panel that gives the total duration of split brain. */
 export function rivalryTold(window: Window, x: object) {
   const { rivals, from, to, width, unit } = window;
   if (rivals.length === 0) return [];
   const text = `TWO WRITERS AT ONCE, ${formatDuration(rivals.reduce((sum, one) => sum + one.to - one.from, 0))}`;
   const values = drawnRivals(window);
   const middle = (values[0]!.from + values.at(-1)!.to) / 2;
-  // The words stay within the panel.
+  // Keeps the label inside the panel.
   const half = (textWidth(text, LARGE, true) / 2 / width) * ((to - from) / unit.seconds);
   const at = Math.min(to / unit.seconds - half, Math.max(from / unit.seconds + half, middle));
   return [

@@ -4,26 +4,28 @@ import type { Charts } from "../chartsOf.js";
 import { chartSvg } from "./svg.js";
 import type { Theme } from "./theme.js";
 
-/** Styles of `figure`: of the two drawings of a chart the one for the reader's screen is shown, and the light one is printed. */
+/**
+ * CSS for `figure` elements: shows the light or dark version of a chart to match the screen, and prints the light one.
+ */
 const FIGURES = `figure { margin: 2rem 0; }
 figure svg { max-width: 100%; height: auto; }
 .dark { display: none; }
 @media screen and (prefers-color-scheme: dark) { .light { display: none; } .dark { display: block; } }`;
 
-/** A chart for a page, drawn for light and for dark screens. */
+/** Renders a chart as an HTML figure with a light and a dark version. */
 async function figure(name: string, chart: Chart): Promise<string> {
   const drawn = async (theme: Theme) => `<div class="${theme}">${(await chartSvg(chart, theme)).trim()}</div>`;
   return `<figure id="${name}">\n${await drawn("light")}\n${await drawn("dark")}\n</figure>`;
 }
 
-/** Charts as one page that needs nothing else. */
+/** Renders charts as a self-contained HTML page. */
 export async function chartsPage(title: string, charts: Charts): Promise<string> {
   return page(title, await figures(charts));
 }
 
 /**
- * Charts as they stand on a page, each drawn for light and for dark screens.
- * @public the gallery has several of them on one page.
+ * Renders charts as HTML figures, each with a light and a dark version.
+ * @public used by the gallery, which puts several sets on one page.
  */
 export async function figures(charts: Charts): Promise<string> {
   const drawn: string[] = [];
@@ -32,8 +34,8 @@ export async function figures(charts: Charts): Promise<string> {
 }
 
 /**
- * A page for light and dark screens, with nothing to load.
- * @public the gallery is one.
+ * Wraps content in a self-contained HTML page for light and dark screens.
+ * @public used by the gallery.
  */
 export function page(title: string, content: string, looks = ""): string {
   return `<!doctype html>

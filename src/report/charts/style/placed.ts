@@ -1,7 +1,7 @@
 import { type Box, SMALL } from "../chart.js";
 import { textWidth } from "./textWidth.js";
 
-/** A point of a picture with a name to be written beside it; pixels. */
+/** A label for a point of a chart. Coordinates are in pixels. */
 export interface Named {
   readonly x: number;
   readonly y: number;
@@ -11,7 +11,10 @@ export interface Named {
 const GAP = 9;
 const LINE = SMALL + 3;
 
-/** Above a point, below it, right and left; then further up and down on both sides. */
+/**
+ * Label positions in order of preference: above, below, right and left of the point, then farther up and down on both
+ * sides.
+ */
 const PLACES = [
   [0, -1],
   [0, 1],
@@ -24,8 +27,8 @@ const PLACES = [
 ] as const;
 
 /**
- * Names beside their points, the first ones best placed, so that none lies on another, on a point or outside the picture. Names
- * for which no room is left are left out.
+ * Greedily places labels next to their points, so that none covers another label or a point or leaves the chart.
+ * Earlier labels get the better positions; those that do not fit are omitted.
  */
 export function placed<T extends Named>(
   named: readonly T[],
@@ -49,7 +52,7 @@ export function placed<T extends Named>(
   });
 }
 
-/** Points of the line through some, close enough together that no name fits between two. */
+/** Samples the polyline through `points` densely enough that no label fits between two samples. */
 export function along(points: readonly { x: number; y: number }[]) {
   return points.slice(1).flatMap((to, i) => {
     const from = points[i]!;

@@ -1,4 +1,7 @@
-/** How far each sign from the blank to the tilde moves on, in thousandths of the size: DejaVu Sans 2.37, table hmtx. */
+/**
+ * The advance widths of the characters from space to tilde, in thousandths of the font size. Source: the hmtx table of
+ * DejaVu Sans 2.37.
+ */
 const ADVANCES = [
   318, 401, 460, 838, 636, 950, 780, 275, 390, 390, 500, 838, 318, 361, 318, 337, 636, 636, 636, 636, 636, 636, 636,
   636, 636, 636, 337, 337, 838, 838, 838, 531, 1000, 684, 686, 698, 770, 632, 575, 775, 752, 295, 295, 656, 557, 863,
@@ -6,19 +9,22 @@ const ADVANCES = [
   615, 352, 635, 634, 278, 278, 579, 278, 974, 634, 612, 635, 635, 411, 521, 392, 634, 592, 818, 592, 592, 525, 636,
   337, 636, 838,
 ];
-/** Of any other sign: few letters are wider. */
+/** The advance width assumed for any other character. Few letters are wider. */
 const OTHER = 838;
-/** Bold letters are so much wider, on average. */
+/** The average ratio of bold to regular character width. */
 const BOLD = 1.13;
 
-/** The width of a text in the font that charts are drawn in, in pixels: reckoned, as no font is at hand here. */
+/**
+ * Estimates the width of `text` in the chart font, in pixels. It uses a table of character widths, because no font is
+ * available to measure.
+ */
 export function textWidth(text: string, size: number, isBold = false): number {
   let width = 0;
   for (const sign of text) width += ADVANCES[sign.codePointAt(0)! - 32] ?? OTHER;
   return (width * size * (isBold ? BOLD : 1)) / 1000;
 }
 
-/** Words broken into lines that are no wider than so many pixels. */
+/** Wraps `text` at spaces into lines at most `width` pixels wide. */
 export function linesWithin(text: string, width: number, size: number, isBold = false): string[] {
   const lines: string[] = [];
   for (const word of text.split(/\s+/).filter((part) => part !== "")) {
@@ -29,7 +35,7 @@ export function linesWithin(text: string, width: number, size: number, isBold = 
   return lines;
 }
 
-/** A text that is no wider than so many pixels; what is cut off is told by its three dots. */
+/** Truncates `text` with an ellipsis so that it is at most `width` pixels wide. */
 export function shortened(text: string, width: number, size: number, isBold = false): string {
   if (textWidth(text, size, isBold) <= width) return text;
   let end = text.length - 1;

@@ -3,7 +3,7 @@ import { PHASES } from "../../../cluster/vocabulary.js";
 import { phrase } from "../../../input/format/said.js";
 import { type Chart, LARGE, SMALL } from "../chart.js";
 
-/** For a light or a dark page. */
+/** The color scheme of a chart, for a light or a dark page. */
 export type Theme = "light" | "dark";
 
 interface Colours {
@@ -19,10 +19,10 @@ const THEMES: Readonly<Record<Theme, Colours>> = {
   dark: { page: "#1b1e23", ink: "#e6e8eb", soft: "#a3abb5", line: "#3b424c", alarm: "#ff5c5c" },
 };
 
-/** Of widths that DejaVu Sans has, or less, so that texts fit wherever a chart is shown. */
+/** These fonts are no wider than DejaVu Sans, so text fits wherever a chart is shown. */
 const FONT = "DejaVu Sans, Verdana, Arial, sans-serif";
 
-/** A chart with its looks: a whole Vega-Lite specification that other programs can draw. */
+/** Adds a theme's styling to a chart, producing a complete Vega-Lite specification that other programs can render. */
 export function themed(chart: Chart, theme: Theme): TopLevelSpec {
   const { page, ink, soft, line, alarm } = THEMES[theme];
   const letters = {
@@ -76,14 +76,14 @@ export function themed(chart: Chart, theme: Theme): TopLevelSpec {
         onColour: { color: "#111111" },
         frame: { stroke: alarm, strokeWidth: 3, fillOpacity: 0 },
         place: { color: page, stroke: soft, strokeWidth: 1.5 },
-        // Between the pieces of a bar, which their colours alone need not tell apart.
+        // Separates the segments of a bar, so that they do not rely on color alone.
         piece: { stroke: page, strokeWidth: 1 },
       },
     },
   } as unknown as TopLevelSpec;
 }
 
-/** Ten colours that stand out from a light and from a dark page alike, and that dark letters can be read on. */
+/** Ten colors that stand out on both light and dark pages, and on which dark text is readable. */
 export const COLOURS = [
   "#5b8fc7",
   "#de7a1d",
@@ -97,10 +97,13 @@ export const COLOURS = [
   "#4f9f47",
 ] as const;
 
-/** What is drawn in one colour. */
+/** The color of single-series charts. */
 export const BLUE = COLOURS[0];
 
-/** The phases that occur, in their usual order; the same phase has the same colour in every chart. */
+/**
+ * Creates the color scale for the downtime phases that occur, in their standard order. Each phase has the same color in
+ * every chart.
+ */
 export function phaseColours(occurring: readonly string[]): { domain: string[]; range: string[] } {
   const known = PHASES.map((phase, i) => ({ name: phrase(phase), colour: COLOURS[i % COLOURS.length]! }));
   const drawn = known.filter(({ name }) => occurring.includes(name));

@@ -2,13 +2,13 @@ import { formatDuration, secondsIn } from "../../../input/units/duration.js";
 import { DAY, HOUR, MINUTE, YEAR } from "../../../input/units/time.js";
 import type { Estimate } from "../../../results/result.js";
 
-/** Times that people know, each a few times the one before. */
+/** Familiar durations for axis ticks, each several times the previous one. */
 const KNOWN = [
   ...[1e-6, 1e-5, 1e-4, 1e-3, 0.01, 0.1, 1, 10],
   ...[MINUTE, 10 * MINUTE, HOUR, 8 * HOUR, 3 * DAY, 30 * DAY, YEAR, 10 * YEAR, 100 * YEAR],
 ];
 
-/** A logarithmic axis for seconds, told in times that people know; all `seconds` lie within. */
+/** Creates a logarithmic time axis that covers all of `seconds`, with ticks at familiar durations. */
 export function timeAxis(seconds: readonly number[]) {
   const drawn = seconds.filter((time) => time > 0 && Number.isFinite(time));
   const longest = drawn.reduce((a, b) => Math.max(a, b), 0);
@@ -24,7 +24,9 @@ export function timeAxis(seconds: readonly number[]) {
   };
 }
 
-/** Intervals cut to such an axis. A logarithm has no zero: what may be nothing at all reaches to the edge. */
+/**
+ * Clamps confidence intervals to the domain of a logarithmic axis. An interval that includes zero extends to the edge.
+ */
 export function within<One extends Estimate>([from, to]: readonly [number, number], all: readonly One[]): One[] {
   const cut = (seconds: number) => Math.min(to, Math.max(from, seconds));
   return all.map((one) => ({ ...one, low: cut(one.low), high: cut(one.high) }));
@@ -32,13 +34,13 @@ export function within<One extends Estimate>([from, to]: readonly [number, numbe
 
 const WORDS: Readonly<Record<string, string>> = { s: "seconds", min: "minutes", h: "hours", d: "days", y: "years" };
 
-/** The unit in which people would say a time, for an axis that begins at zero. */
+/** Chooses the natural time unit for a linear axis from zero to `largest` seconds. */
 export function timeUnitFor(largest: number): { readonly name: string; readonly seconds: number } {
   const unit = formatDuration(largest).split(" ")[1] ?? "s";
   return { name: WORDS[unit] ?? unit, seconds: secondsIn(unit) ?? 1 };
 }
 
-/** Formats a downtime as a chart label, without its interval. A bound is labeled as one. */
+/** Formats a downtime as a chart label, without its confidence interval. An upper bound is labeled as such. */
 export function formatDowntime({ mean, high }: Pick<Estimate, "mean" | "high">): string {
   if (mean === null) return Number.isFinite(high) ? `at most ${formatDuration(high)}` : "not known";
   return mean === 0 ? "none" : formatDuration(mean);
