@@ -2,19 +2,19 @@ import { clopperPearson } from "../src/kernel/statistics/shares/clopperPearson.j
 import { type Cell, coverage, MODELS, type Sampling, truthOf } from "../test/study/method/coverage.js";
 
 /*
- * How often the 95 % intervals of each figure hold the known value, by model and method. `npm run bench:coverage` prints a table;
- * words behind it: number of runs, part of a model's name, method.
+ * Measures how often each metric's 95% confidence interval contains the true value, by model and method.
+ * `npm run bench:coverage` prints a table. Arguments: number of runs, part of a model's name, method.
  */
 const [runs = "300", part = "", only = ""] = process.argv.slice(2);
 const METHODS: readonly Sampling[] = ["crude", "accelerated", "auto"];
-/** Activities of a run at most, and of the run that stands in for the truth. */
+/** The event limit of each run, and of the long run that serves as the true value. */
 const WORK = 300_000;
 const TRUTH = 20_000_000;
 const [LOW, HIGH] = [0.926, 0.975];
 
 const percent = (share: number): string => (100 * share).toFixed(1);
 
-/** Is a coverage outside the band by more than chance explains? */
+/** Returns whether a coverage is outside the band by more than chance explains. */
 function isOutside({ held, runs }: Cell): boolean {
   const { low, high } = clopperPearson(held, runs, 0.998);
   return high < LOW || low > HIGH;

@@ -4,8 +4,8 @@ import { steadyState } from "../src/solvers/markov/steadyState/steadyState.js";
 import { secondsOf } from "./measure.js";
 
 /*
- * How large a chain the exact reading takes: merged states, transitions, user CPU seconds for finding the chain and for
- * its long run, and the most memory the process has held so far. `npm run bench:exact` prints it.
+ * Measures how large a chain the exact solver handles: lumped states, transitions, user CPU seconds to generate the
+ * chain and to solve its steady state, and the process's peak memory so far. Run with `npm run bench:exact`.
  */
 const { questionOf } = (await import(
   resolve(import.meta.dirname, "../../../dist/cli/question.js")

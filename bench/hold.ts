@@ -4,11 +4,14 @@ import { Stream } from "../src/kernel/random/stream.js";
 export interface HoldResult {
   /** CPU seconds for n steps, after a warm-up of n/5. */
   readonly cpuSeconds: number;
-  /** Last time over its expectation: near 1 when the queue works. */
+  /** The last event time divided by its expectation; near 1 if the queue works. */
   readonly check: number;
 }
 
-/** The HOLD problem: an agenda of `pending` entries; n times, take the earliest and schedule one at now + Exp(1). */
+/**
+ * The classic hold benchmark for event queues: with `pending` entries in the agenda, take the earliest and schedule one
+ * at now + Exp(1), n times.
+ */
 export function hold(pending: number, n: number): HoldResult {
   const agenda = new Agenda(pending);
   const stream = new Stream();

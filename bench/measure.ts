@@ -1,17 +1,17 @@
 import { spawnSync } from "node:child_process";
 
-/** Seconds a program took. */
+/** The seconds that a program took. */
 export interface Time {
   readonly cpu: number;
   readonly wall: number;
 }
 
-/** What one side of a comparison does once; it returns the seconds it took. */
+/** Runs one contender of a comparison once, and returns the seconds it took. */
 export type Side = () => number;
 
 /**
- * Runs a program to its end and measures it from outside: user CPU seconds as bash's `time` gives them (to 1 ms, its
- * threads included) and wall seconds. Throws when the program fails.
+ * Runs a program to completion and measures it externally: user CPU seconds from bash's `time` (to 1 ms, including its
+ * threads) and wall-clock seconds. Throws if the program fails.
  */
 export function timed(program: string, args: readonly string[]): Time & { readonly stdout: string } {
   const script = 'TIMEFORMAT=%U; { time "$@" 2>&3; } 3>&2';
@@ -23,7 +23,10 @@ export function timed(program: string, args: readonly string[]): Time & { readon
   return { cpu, wall, stdout: run.stdout };
 }
 
-/** The seconds of each side that is there, round by round. Every other round goes backwards: a machine that slows down slows all alike. */
+/**
+ * Returns the seconds of each available contender, round by round. Every other round runs in reverse order, so that a
+ * machine that slows down affects all alike.
+ */
 export function inRounds(sides: readonly (Side | undefined)[], rounds: number): (number[] | undefined)[] {
   const seconds = sides.map((side): number[] | undefined => side && []);
   const order = [...sides.keys()];
@@ -31,7 +34,7 @@ export function inRounds(sides: readonly (Side | undefined)[], rounds: number): 
   return seconds;
 }
 
-/** What some work of this process gives, and the user CPU seconds that it took. */
+/** Runs a function in this process, and returns its result and the user CPU seconds it took. */
 export function secondsOf<T>(work: () => T): [T, number] {
   const start = process.cpuUsage().user;
   const result = work();

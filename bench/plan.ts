@@ -15,25 +15,28 @@ import { catalogue } from "../test/scenario/catalogue.js";
 import { timed } from "./measure.js";
 
 /*
- * How long a plan takes over more than five hundred candidates, how many replications its race saves against equal allocation, and how
- * often it finds the best of as many that can be solved: `npm run bench:plan` prints it in some minutes; a word behind it is the number
- * of trials.
+ * Measures how long a plan with more than 500 candidates takes, how many replications its race saves compared with
+ * equal allocation, and how often it selects the best of a similar number of exactly solvable candidates.
+ * `npm run bench:plan` takes a few minutes; its argument is the number of trials.
  *
- * Equal allocation gives every candidate the same replications until the same rule, at the same confidence, says that it is decided. It is
- * the same race: only who gets the next replications differs. Whoever is excluded stays so whatever it does later, so its further
- * replications are counted, and not simulated.
+ * Equal allocation gives every candidate the same number of replications until the same rule, at the same confidence,
+ * reaches a decision. Only the allocation differs. An eliminated candidate stays eliminated, so its further
+ * replications are counted but not simulated.
  */
 const root = resolve(import.meta.dirname, "../../..");
 const TRIALS = Number(process.argv[2] ?? 200);
-/** Trials in which the same is decided with equal allocation. */
+/** Number of trials that are repeated with equal allocation. */
 const PAIRED = 10;
-/** A difference in total cost that does not matter. */
+/** The relative difference in total cost that does not matter. */
 const ZONE = 0.05;
 
-/** Dearer ones live longer. */
+/** More expensive servers have longer lifetimes. */
 const SERVERS = Array.from({ length: 12 }, (_, i) => ({ price: 6000 + 1000 * i, days: 180 + 90 * i }));
 
-/** A server or a pair in one or two of eight racks; every law is without memory, so that the chain is the truth. */
+/**
+ * A server or a pair in one or two of eight racks. Every distribution is exponential, so the Markov chain gives the
+ * true value.
+ */
 const solved = ({ price, days }: { readonly price: number; readonly days: number }): string => `
 state: stateless
 node: {failures: {hardware: {life: {exponential: ${days}d}}}}
@@ -46,7 +49,7 @@ sites: [${[1, 2, 3, 4, 5, 6, 7, 8].map(rack).join(", ")}]
 prices: {like: own-hardware, server: $${price}}
 needs: {downtimeCost: $20/min, constraints: {architectures: [single, active-passive], maxNodes: 2}}`;
 
-/** Each of them fails more often than the one before, and is back sooner, but not quite as much. */
+/** Each rack fails more often than the previous one and recovers faster, but not quite in proportion. */
 function rack(i: number): string {
   const [life, repair] = [`${9 - i}y`, `${Math.round(40 / i)}h`];
   return `{name: rack ${i}, kind: rack, nodes: ${i === 1 ? 1 : 0}, life: {exponential: ${life}}, repair: {exponential: ${repair}}, detection: {exponential: 10s}, restart: {exponential: 3min}}`;
@@ -63,11 +66,11 @@ function setOf(text: string): Set {
   return { candidates: candidatesFor(asked).candidates, terms: termsOf(asked) };
 }
 
-/** Races of the same candidates, and what equal allocation takes for the same. */
+/** Compares the replications of races with those that equal allocation needs for the same candidates. */
 class Savings {
   private raced = 0;
   private equal = 0;
-  /** What equal allocation takes among those that their price alone does not exclude. */
+  /** The replications of equal allocation among the candidates that their price alone does not exclude. */
   private equalStarted = 0;
 
   add(contenders: () => readonly Contender[], asked: Race): void {

@@ -7,13 +7,14 @@ import { ORACLES, type Oracle } from "../test/solvers/rareEvent/rareOracles.js";
 import { secondsOf } from "./measure.js";
 
 /*
- * How fast the accelerated reading knows rare downtime to ±5 %, against known answers, and how often its intervals hold the
- * truth. `npm run bench:rare` prints both; words behind it: part of a name, seed, precision, runs for the coverage.
+ * Measures how fast rare-event simulation estimates rare downtime to ±5%, against known results, and how often its
+ * intervals contain the true value. Run with `npm run bench:rare`. Arguments: part of a name, seed, precision, number
+ * of coverage runs.
  */
 const LEVEL = 0.95;
-/** Replications that the gain is measured on. */
+/** Number of replications on which the speedup is measured. */
 const MANY = 600;
-/** Configurations whose coverage is looked at. */
+/** The configurations whose coverage is measured. */
 const COVERED = [
   "L2",
   "2 of 3, 8760/1 h",
@@ -27,7 +28,7 @@ const COVERED = [
 ];
 const sum = (values: Float64Array) => values.reduce((a, b) => a + b, 0);
 
-/** A run of so many replications, or until it is precise. */
+/** Runs a given number of replications, or until the precision is reached. */
 function run({ model, warmup }: Oracle, seed: string, replications: number | "auto", precision: number) {
   const what: Observation = { warmup, horizon: 1, rto: Number.POSITIVE_INFINITY, rtoFrom: "disruption" };
   const sample = new AcceleratedRun(model, what, seed).until({
@@ -41,7 +42,7 @@ function run({ model, warmup }: Oracle, seed: string, replications: number | "au
   return { sample, mean: mean!, low, high, sigma: (high - mean!) / studentTQuantile(0.975, sample.replications - 1) };
 }
 
-/** CPU seconds of an ordinary simulation for each simulated second. */
+/** Returns the CPU seconds that plain Monte Carlo needs per simulated second. */
 function crudeCost({ model }: Oracle, cycle: number): number {
   const what: Observation = { warmup: 0, horizon: 2_000 * cycle, rto: Number.POSITIVE_INFINITY, rtoFrom: "disruption" };
   const watch = new Watch(handlersOf(model, masterKey("crude"), what), what);
@@ -53,8 +54,8 @@ function crudeCost({ model }: Oracle, cycle: number): number {
 }
 
 /**
- * Crude's variance times its seconds over ours, once both have been compiled. Crude's variance is that of a compound Poisson
- * process with the outages found, its seconds per simulated year are measured.
+ * Returns the work-normalized variance of plain Monte Carlo divided by ours, after JIT warm-up. Monte Carlo's variance
+ * is that of a compound Poisson process with the outages found; its time per simulated year is measured.
  */
 function gain(oracle: Oracle): number {
   const [{ sample, sigma }, seconds] = secondsOf(() => run(oracle, "gain", MANY, 1));
@@ -82,7 +83,10 @@ function line(oracle: Oracle, seed: string, precision: number): { text: string; 
   return { text: columns.join(" "), z, seconds };
 }
 
-/** Of so many runs, how many intervals hold the truth, in per cent, and on which side of it the others and all means lie. */
+/**
+ * Reports the percentage of runs whose interval contains the true value, and on which side of it the other intervals
+ * and the means lie.
+ */
 function coverage(oracle: Oracle, runs: number, precision: number): string {
   let [held, above, high, squares] = [0, 0, 0, 0];
   const [, seconds] = secondsOf(() => {

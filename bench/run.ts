@@ -4,14 +4,14 @@ import { hold } from "./hold.js";
 import { inRounds, median, type Side, timed } from "./measure.js";
 import { PEERS, type Peer } from "./peers/peers.js";
 
-// How fast hasim is beside other simulators and bare node, on this machine, now. `npm run bench` prints it.
+// Measures hasim's speed against other simulators and bare Node on this machine. Run with `npm run bench`.
 
 const HASIM = "bin/hasim.js";
 const ROUNDS = 3;
-/** Of ten years each. */
+/** Each replication covers ten years. */
 const REPLICATIONS = 60_000;
 
-/** User CPU seconds, and what was found in them. */
+/** User CPU seconds, and the value computed in them. */
 interface Solved {
   readonly cpu: number;
   readonly check: number;
@@ -19,12 +19,12 @@ interface Solved {
 
 interface Problem {
   readonly name: string;
-  /** As peers are told it. */
+  /** The command-line arguments for peers. */
   readonly words: readonly [problem: string, size: number, count: number];
   own(): Solved;
-  /** What everybody has to find. */
+  /** The value that every simulator must find. */
   readonly truth: number;
-  /** The ratio to C++ that is aimed at. */
+  /** The target ratio to C++. */
   readonly target: number;
 }
 
@@ -33,7 +33,7 @@ const node = (...args: (string | number)[]) => timed(process.execPath, args.map(
 const holding = (held: number, operations: number, target: number): Problem => ({
   name: `HOLD ${held}`,
   words: ["hold", held, operations],
-  // In a fresh process, so that one size does not shape the compiled code of the next.
+  // Use a fresh process, so that one size does not affect the JIT-compiled code of the next.
   own: () => JSON.parse(node(import.meta.filename, "hold", held, operations).stdout),
   truth: 1,
   target,
@@ -56,7 +56,10 @@ const PROBLEMS: readonly Problem[] = [
   },
 ];
 
-/** The time of whoever has solved the problem: within a tenth, which is about four standard errors of the shortest run. */
+/**
+ * Returns a simulator's time, after checking that its result is within 10%, which is about four standard errors of the
+ * shortest run.
+ */
 function checked(who: string, { name, truth }: Problem, { cpu, check }: Solved): number {
   if (!(Math.abs(check / truth - 1) < 0.1)) throw new Error(`${who} finds ${check} in ${name}, and not ${truth}`);
   return cpu;

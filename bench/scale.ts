@@ -5,20 +5,21 @@ import { join, resolve } from "node:path";
 import { EXTERNAL, expectations, network, racks, SERVERS, SHAPES, stack, times } from "./sizes.js";
 
 /*
- * How time and memory grow with the size of a question, and how soon one that is too large is refused. `npm run bench:scale` prints it in
- * about five minutes, `npm run bench:scale -- chain sweep` for some cases. Each line is one whole process, start included. A busy machine
- * makes a person wait longer; the CPU seconds of all threads beside it show whose fault that is.
+ * Measures how time and memory grow with the size of a request, and how quickly an oversized one is refused.
+ * `npm run bench:scale` takes about five minutes; `npm run bench:scale -- chain sweep` runs selected cases. Each line
+ * is one whole process, including start-up. A busy machine increases the wall time, so the CPU seconds of all threads
+ * are shown next to it.
  */
 const root = resolve(import.meta.dirname, "../../..");
 const hasim = join(root, "dist/bin/hasim.js");
 
 interface Case {
   readonly sizes: readonly number[];
-  /** The command line, and the scenario that is named after its first word. */
+  /** Returns the command line, and the scenario whose file is passed after its first word. */
   readonly asked: (size: number) => readonly [words: string, scenario?: string];
-  /** The exit code that it must end with; 0 unless told. */
+  /** The expected exit code; 0 by default. */
   readonly exit?: number;
-  /** What it must complain of. */
+  /** Text that the error output must contain. */
   readonly says?: string;
 }
 
@@ -68,11 +69,13 @@ const CASES: Readonly<Record<string, Case>> = {
   "too-many-cells": refusal(1_000_000, "combinations", sweep),
 };
 
-/** What a process has used, as its own last act tells; worker threads load this too, and keep quiet. */
+/**
+ * A preloaded module that reports the process's resource usage at exit. Worker threads load it too, and stay silent.
+ */
 const TELLS_USAGE = `data:text/javascript,import{writeSync}from"node:fs";import{isMainThread}from"node:worker_threads";
   if(isMainThread)process.on("exit",()=>writeSync(3,JSON.stringify(process.resourceUsage())))`;
 
-/** Seconds waited, CPU seconds and peak megabytes; or what went wrong. */
+/** Returns wall seconds, CPU seconds and peak megabytes, or a description of what went wrong. */
 function measured({ asked, exit = 0, says = "" }: Case, size: number, file: string): number[] | string {
   const [words, scenario] = asked(size);
   const [command, ...flags] = words.split(" ");

@@ -1,12 +1,18 @@
-/** Scenarios of any size, for `npm run bench:scale` and for the tests that hold great ones against closed forms. */
+/**
+ * Generators for scenarios of any size, used by `npm run bench:scale` and by tests that compare large ones with closed
+ * forms.
+ */
 
 export const times = <T>(count: number, one: (i: number) => T): T[] => Array.from({ length: count }, (_, i) => one(i));
 
-/** Servers and one spare that judge by what they see of one another. */
+/** Servers and one spare that decide by majority quorum over a network. */
 export const network = (nodes: number): string =>
   `architecture: n+1\nnodes: ${nodes}\nnetwork: {}\nquorum: {policy: majority}\nhorizon: 1y\n`;
 
-/** Servers in racks of 50, each linked to two spines, one in 50 a spare; cards, switches and links fail, and who is lost is fenced. */
+/**
+ * Servers in racks of 50, each rack linked to two spines, with one spare per 50. NICs, switches and links fail, and
+ * lost nodes are fenced.
+ */
 export const racks = (nodes: number): string => `architecture: n+m
 nodes: ${nodes}
 service: {spares: ${nodes / 50}}
@@ -20,28 +26,28 @@ fencing: {}
 horizon: 1y
 `;
 
-/** What service `s` of so many depends on. */
+/** Returns the dependencies of service `s` out of `services`. */
 type Shape = (s: number, services: number) => readonly string[];
 
 export const SHAPES = {
   chain: (s, services) => (s + 1 < services ? [`s${s + 1}`] : []),
-  /** The first needs all others. */
+  /** The first service depends on all others. */
   star: (s, services) => (s === 0 ? times(services - 1, (i) => `s${i + 1}`) : []),
-  /** All others need the first. */
+  /** All other services depend on the first. */
   hub: (s) => (s === 0 ? [] : ["s0"]),
-  /** Layers of five, each of which needs three of the next layer; users see all of the first. */
+  /** Layers of five, where each service needs three of the next layer. Users see all of the first layer. */
   layers(s, services) {
     const next = s - (s % 5) + 5;
     return next < services ? [`{anyOf: [${times(5, (i) => `s${next + i}`).join(", ")}], need: 3}`] : [];
   },
-  /** Each needs the next one or one far away: no diagram of usable size says that. */
+  /** Each service needs the next one or a distant one, which no decision diagram of usable size can represent. */
   tangle: (s, services) =>
     s + 2 < services ? [`{anyOf: [s${s + 1}, s${s + 2 + ((s * s * 7919) % (services - s - 2))}]}`] : [],
 } as const satisfies Record<string, Shape>;
 
 export const EXTERNAL = "availability: 99.999%, outage: 30min";
 
-/** A stack of services, each of which is by itself what `own` says. */
+/** Returns a stack of services with the given dependency shape. `own` gives each service's own settings. */
 export function stack(services: number, shape: Shape, own: (s: number) => string = () => EXTERNAL): string {
   const lines = times(services, (s) => {
     const needs = shape(s, services);
@@ -50,7 +56,7 @@ export function stack(services: number, shape: Shape, own: (s: number) => string
   return `stack:\n  services:\n${lines.join("")}`;
 }
 
-/** Servers that fail and are mended at random, and are down for a thousandth of the time: their chains are solved. */
+/** Servers with exponential failures and repairs that are down 0.1% of the time, so their chains are solved exactly. */
 export const SERVERS = `node: {failures: {hardware: {life: {exponential: 9990h}, repair: {exponential: 10h}}}}
 crews: unlimited
 detection: immediate
@@ -58,6 +64,6 @@ takeover: immediate
 coverage: 100%
 `;
 
-/** One such server, and what is expected of it. */
+/** Returns a single-server scenario with `count` expectations. */
 export const expectations = (count: number, one: (i: number) => string): string =>
   `architecture: single\n${SERVERS}expect:\n${times(count, (i) => `  - {${one(i)}}\n`).join("")}`;

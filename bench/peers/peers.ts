@@ -3,14 +3,17 @@ import { existsSync, mkdirSync } from "node:fs";
 import { resolve } from "node:path";
 
 /**
- * Another simulator. Given `hold HELD OPERATIONS` or `B YEARS REPLICATIONS` it prints as JSON the user CPU seconds of its measured part
- * (`cpu`) and what it found (`check`). Paths are from the root of the repository.
+ * Another simulator to compare with. Given `hold HELD OPERATIONS` or `B YEARS REPLICATIONS`, it prints as JSON the user
+ * CPU seconds of its measured part (`cpu`) and its result (`check`). Paths are relative to the repository root.
  */
 export interface Peer {
   readonly name: string;
-  /** It does one in so many operations or replications, and its time is multiplied: a slow one would take minutes. */
+  /**
+   * It does one in this many operations or replications, and its time is scaled up, because a slow peer would take
+   * minutes.
+   */
   readonly oneIn: number;
-  /** Makes it ready; undefined where it cannot be had. */
+  /** Builds or installs the peer and returns its command; undefined if it is unavailable. */
   command(): readonly string[] | undefined;
   readonly needs: string;
 }
@@ -21,7 +24,7 @@ const SIMJS = "simjs@2.0.3";
 const works = (program: string, ...args: string[]): boolean =>
   spawnSync(program, args, { timeout: 60_000 }).status === 0;
 
-/** The first is the reference of all ratios. */
+/** The first peer is the baseline for all ratios. */
 export const PEERS: readonly Peer[] = [
   {
     name: "C++",

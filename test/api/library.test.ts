@@ -12,7 +12,7 @@ const PAIR = [
 const EXACT = { method: "exact" } as const;
 const any = (value: unknown) => value as never;
 
-describe("what was given wrongly is a ScenarioError that names it", () => {
+describe("invalid input throws a ScenarioError that names it", () => {
   const circular: Record<string, unknown> = {};
   circular.self = circular;
   test.each<[string, () => unknown, RegExp]>([
@@ -49,12 +49,13 @@ describe("what was given wrongly is a ScenarioError that names it", () => {
   });
 });
 
-describe("the commands as functions", () => {
-  // A hot pair with one crew, x = repair time over life: all up, one down and both down are as 1 : 2x : 2x².
+describe("the library functions", () => {
+  // For a hot standby pair with one crew and x = MTTR / MTBF, the probabilities of zero, one and two nodes down are in
+  // the ratio 1 : 2x : 2x².
   const x = 1 / 100;
   const both = (2 * x * x) / (1 + 2 * x + 2 * x * x);
 
-  it("solve and compare give the same figures, and their difference", () => {
+  it("solve and compare give the same metrics, and compare gives their difference", () => {
     const [single, pair] = [PAIR.replace("active-passive", "single"), PAIR];
     const { results, differences } = compare([single, pair], {}, EXACT);
     expect(results.map(({ unavailability }) => unavailability)).toEqual(
@@ -64,14 +65,14 @@ describe("the commands as functions", () => {
     expect(differences[0]!.downtimePerYear.mean).toBeLessThan(0);
   });
 
-  it("check finds every problem, and none in what can be answered", () => {
+  it("check returns every problem, and none for a valid scenario", () => {
     expect(check(PAIR)).toEqual([]);
     expect(check({ drill: { platform: "etcd", fault: "kill" } })).toEqual([]);
     expect(check({ architecture: "n+1", nodes: 1 }).map(({ path }) => path)).toEqual(["nodes"]);
     expect(check({ architecture: "n+1", takeover: "x", coverage: "y" })).toHaveLength(2);
   });
 
-  it("verify passes what is so, and misses what is not", { tags: "deep" }, () => {
+  it("verify passes a correct expected value and fails a wrong one", { tags: "deep" }, () => {
     const expecting = (value: number) =>
       `${PAIR}\nhorizon: 1y\nexpect: [{figure: unavailability, value: ${value}, within: {relative: 1e-9}}]`;
     const ask = { replications: 1000, mttfEvents: 1000 };
@@ -86,7 +87,7 @@ describe("the commands as functions", () => {
     ]);
   });
 
-  it("plan recommends", () => {
+  it("plan returns a recommendation", () => {
     const few = { constraints: { repairContracts: ["next-business-day"], architectures: ["single"] } };
     expect(plan({ needs: few }).recommendation?.candidate.architecture).toBe("single");
   });

@@ -18,7 +18,7 @@ const cellsOf = (name: string): Cell[] => JSON.parse(readFileSync(`${root}notebo
 const shown = ({ outputs = [] }: Cell) => outputs.flatMap(({ data = {} }) => Object.values(data).flat()).join("");
 
 describe("notebooks", () => {
-  it.each(names)("%s asks, shows something in every cell, and answers", (name) => {
+  it.each(names)("%s opens with a question, has output in every code cell, and ends with an answer", (name) => {
     const cells = cellsOf(name);
     expect(cells[0]!.source[0]).toMatch(/^# .*\?\n$/);
     expect(cells.at(-2)!.source.join("")).toBe("## Answer");
@@ -30,7 +30,7 @@ describe("notebooks", () => {
     expect(readFileSync(`${root}docs/library.md`, "utf8")).toContain(`(../notebooks/${name})`);
   });
 
-  it("have the figures of the command line", async () => {
+  it("show the same values as the command line", async () => {
     const scenario = `${root}scenarios/training-on-16384-gpus.yaml`;
     const { stdout } = await hasim(["run", scenario, "--method", "crude", "--replications", "2", "--json"]);
     const { every, kept } = JSON.parse(stdout).checkpoints.best;
@@ -39,17 +39,17 @@ describe("notebooks", () => {
   });
 });
 
-describe("for notebooks", () => {
+describe("the notebook helpers", () => {
   const two = { results: ["single", "active-passive"].map((architecture) => solve({ architecture }, {}, FAST)) };
 
-  it("rows have one design each, in plain numbers", () => {
+  it("rows returns one row of plain numbers per design", () => {
     const [single, pair] = rows(two);
     expect([single!.design, pair!.design]).toEqual(["single", "active-passive"]);
     expect(single!.downtime).toBe(two.results[0]!.perService.downtimePerYear.mean);
     expect(single!.downtime! / 3600 / 8766).toBeCloseTo(single!.unavailability!, 12);
   });
 
-  it("a table is its lines, and safe HTML", () => {
+  it("table returns its records and displays them as escaped HTML", () => {
     const lines = [{ design: "<n+1>", nodes: 6 }];
     const drawn = table(lines);
     expect(drawn).toEqual(lines);

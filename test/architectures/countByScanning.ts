@@ -3,10 +3,10 @@ import type { ClusterWorld } from "../../src/cluster/clusterWorld.js";
 import type { Plant } from "../../src/cluster/plant.js";
 import { Role } from "../../src/cluster/vocabulary.js";
 
-/** What a cluster's world says of itself, counted anew from its nodes, parts and slots. */
+/** The counts and rewards of a cluster's world, recomputed from its nodes, components and slots. */
 export interface Counted {
   readonly status: "up" | "degraded" | "out";
-  /** True where nodes serve too little, whatever keeps them all from it besides. */
+  /** True if too few nodes serve, regardless of anything that halts them all. */
   readonly isShort: boolean;
   readonly served: number;
   readonly serviceDown: number;
@@ -16,7 +16,7 @@ export interface Counted {
 const countWhere = (cells: Int32Array, holds: (value: number, index: number) => boolean): number =>
   [...cells].filter(holds).length;
 
-/** What is done with what nodes hold, and which slot that is: by node, or by place where a node has several. */
+/** Returns the state and the slot of each holder: per node, or per berth if nodes host several slots. */
 function holdings({ room }: Plant, world: ClusterWorld): { readonly doing: Int32Array; readonly held: Int32Array } {
   if (room === undefined) return { doing: world.nodes.role, held: world.nodes.slotOf };
   return { doing: world.view("place", "state"), held: world.view("place", "slot") };

@@ -23,12 +23,15 @@ import {
   withModes,
 } from "./specs.js";
 
-/** Long after every node of the longest life has failed some times: with classes that differ, who serves is forgotten slowly. */
+/**
+ * Long enough for the longest-lived node to fail several times. With different classes, the initial slot assignment
+ * fades slowly.
+ */
 const FORGOTTEN = 20_000 * HOUR;
 
 /**
- * Long-run means of all levels and causes, in the exact reading. Null when the chain is larger than a test should
- * solve, or has two long runs: a slot that is only ever repaired in place stays with the first node that gets it.
+ * Returns the exact steady-state means of all rewards and causes. Returns null if the chain is too large for a test or
+ * has no unique steady state, as when a slot that is only ever repaired in place stays on the first node that gets it.
  */
 function solved(model: Model): { readonly down: number; readonly all: Record<string, number> } | null {
   try {
@@ -42,7 +45,7 @@ function solved(model: Model): { readonly down: number; readonly all: Record<str
   }
 }
 
-/** Without what is counted by node class: nodes that are no longer merged are each a class. */
+/** Drops the counts by node class, since unlumped nodes each form their own class. */
 function ofTheWhole(all: Record<string, number>): Record<string, number> {
   return Object.fromEntries(Object.entries(all).filter(([name]) => !name.startsWith("failed:")));
 }
@@ -73,9 +76,9 @@ const IMPROVEMENTS: Readonly<Record<string, Improvement>> = {
   "a further spare": withFurtherSpare,
 };
 
-/** The laws, each tried on a share of the clusters. */
+/** Defines the property tests, each run on the given share of the sampled clusters. */
 const laws = (share: number) => (architecture: Architecture) => {
-  it("has the same availability when all times are twice as long", () => {
+  it("has the same availability when all times are doubled", () => {
     fc.assert(
       fc.property(exponentialDraft(architecture), (draft) => {
         const once = solved(modelOf(architecture, draft));
@@ -86,7 +89,7 @@ const laws = (share: number) => (architecture: Architecture) => {
     );
   });
 
-  it("changes nothing when nodes are renamed and no longer merged", () => {
+  it("gives the same results when nodes are renamed so that they cannot be lumped", () => {
     fc.assert(
       fc.property(exponentialDraft(architecture), (draft) => {
         const merged = solved(modelOf(architecture, draft));
@@ -98,10 +101,11 @@ const laws = (share: number) => (architecture: Architecture) => {
     );
   });
 
-  // Between sites more of a good thing may cost: who is repaired before a takeover is declared stays where takeovers are dear.
+  // In multi-site designs an improvement can hurt: a site that is repaired before the failover is declared stays active
+  // where takeovers are expensive.
   const improvements = architecture.secondSite ? {} : IMPROVEMENTS;
   for (const [change, better] of Object.entries(improvements)) {
-    it(`is not down longer with ${change}`, () => {
+    it(`has no more downtime with ${change}`, () => {
       fc.assert(
         fc.property(baseDraft(architecture), fc.constantFrom(1.1, 3, 100), (draft, factor) => {
           const improved = better(architecture, draft, factor);
@@ -116,9 +120,9 @@ const laws = (share: number) => (architecture: Architecture) => {
     });
   }
 
-  // Takes the longest of all.
+  // The next test is the slowest.
   if (share < 1) return;
-  it("is simulated as it is solved", () => {
+  it("gives the same results simulated and solved", () => {
     const wanted = Math.ceil(4 * share);
     const drafts = fc.sample(exponentialDraft(architecture), { seed: SEED, numRuns: 60 });
     let compared = 0;
@@ -126,7 +130,7 @@ const laws = (share: number) => (architecture: Architecture) => {
       const model = modelOf(architecture, draft);
       if (compared === wanted || !forgetsItsStart(draft) || solved(model) === null) continue;
       compared++;
-      // Sites are lost seldom and for long: it takes more until intervals by Student's t hold.
+      // Site losses are rare and long, so Student's t intervals need more data to be valid.
       const [hours, replications] = draft.sites ? [20_000, 100] : [5_000, 40];
       const horizon = hours * HOUR;
       const exact = exactFigures(model, 1, { insight: false });
@@ -152,14 +156,17 @@ const laws = (share: number) => (architecture: Architecture) => {
   });
 };
 
-describe.each(ARCHITECTURES)("$name keeps the laws of the exact reading", laws(0.05));
-describe.each(ARCHITECTURES)("$name keeps them in more clusters", { tags: "deep" }, laws(1));
+describe.each(ARCHITECTURES)("$name satisfies the properties of the exact solver", laws(0.05));
+describe.each(ARCHITECTURES)("$name satisfies the same properties on more clusters", { tags: "deep" }, laws(1));
 
-/** False where a slot may stay on a node of another class that, with parts to spare, fails once in a thousand years. */
+/**
+ * Returns false if a slot may stay on a node of another class whose redundant components make it fail only once in a
+ * thousand years.
+ */
 const forgetsItsStart = ({ classes }: Draft): boolean =>
   classes.length === 1 || classes.every(({ modes }) => modes.every(({ parts }) => parts.count === 1));
 
-/** The same cluster with a class of its own for every node, so that none is like another. */
+/** Returns the same cluster with a separate class for every node, so that no two are equivalent. */
 function eachItsOwnClass(draft: Draft): Draft {
   const apart = draft.classes.flatMap((kind) =>
     Array.from({ length: kind.count }, (_, i) => ({ ...kind, name: `renamed ${kind.name} ${i}`, count: 1 })),
@@ -167,12 +174,12 @@ function eachItsOwnClass(draft: Draft): Draft {
   return { ...draft, classes: apart };
 }
 
-/** One more node for the same services; null where the design has no room for it. */
+/** Adds one node for the same services. Returns null if the design does not allow it. */
 function withFurtherSpare(architecture: Architecture, draft: Draft): Draft | null {
   const model = modelOf(architecture, draft);
   if (!isCluster(model)) return null;
   const { need, slots, hosting, membership } = model.cluster.plant;
-  // One more member with a vote is no spare: it raises the majority too.
+  // An extra voting member is not a spare, because it also raises the majority.
   if (membership?.quorum.policy === "majority") return null;
   const [kind] = draft.classes;
   const further: Draft = {

@@ -34,10 +34,10 @@ function specWith(nodes: number, modes: FailureModeSpec[]): ClusterSpec {
   };
 }
 
-describe("downtime is charged to the fault that began it", () => {
-  it("two servers of which both are needed: each broken one is charged for its own repair", () => {
-    // A node is up, in a long or in a short repair, independently of the other: shares p0, p1, p2 in proportion to
-    // 1, a = λ₁R₁ and b = λ₂R₂. With both down the second is split: half to each.
+describe("downtime is attributed to the fault that started it", () => {
+  it("with two required servers, each failed one is charged for its own repair", () => {
+    // Each node is independently up, in a long repair or in a short one, with probabilities p0, p1, p2 proportional to
+    // 1, a = λ₁R₁ and b = λ₂R₂. When both are down, the time is split equally.
     const figures = exactFigures(
       activeActive.design({ ...specWith(2, [mode("long", 1000, 100), mode("short", 1000, 1)]), need: 2 }).model,
       YEAR,
@@ -51,7 +51,7 @@ describe("downtime is charged to the fault that began it", () => {
     expect(figures.downtimeByOrigin.short.mean).toBeCloseTo(short * YEAR, 3);
   });
 
-  it("n+1 does not need more services up than there are", () => {
+  it("n+1 rejects a need for more services than exist", () => {
     expect(nPlusOne.complaints({ ...specWith(3, [mode("any", 1000, 10)]), need: 3 })).toEqual([
       { path: "service.need", message: "3 must serve, but only 2 do", suggestion: "2" },
     ]);

@@ -28,13 +28,13 @@ function expectSame(pods: Record<string, number>, other: Record<string, number>)
 }
 
 describe("pods on nodes with room for one each", () => {
-  it.each([1, 2])("are n+m with %d spares, to the last digit", (spares) => {
+  it.each([1, 2])("match n+m with %d spares to full precision", (spares) => {
     const services = `pods: {count: ${4 - spares}, perNode: 1, are: services}\n`;
     const pods = solvedLevels(`architecture: orchestrated\nnodes: 4\n${services}${MODES}`);
     expectSame(pods, solvedLevels(`architecture: n+m\nnodes: 4\nservice: {spares: ${spares}}\n${MODES}`));
   });
 
-  it("are n+m with planned work too, what is planned of it included", () => {
+  it("match n+m under maintenance, including planned downtime", () => {
     const work = "maintenance: [{kind: patching, every: {exponential: 50h}, takes: {exponential: 5h}}]\n";
     const pods = solvedLevels(
       `architecture: orchestrated\nnodes: 3\npods: {count: 2, perNode: 1, are: services}\n${MODES}${work}`,
@@ -43,7 +43,7 @@ describe("pods on nodes with room for one each", () => {
     expectSame(pods, solvedLevels(`architecture: n+m\nnodes: 3\nservice: {spares: 1}\n${MODES}${work}`));
   });
 
-  it("are k of n where every node has one", () => {
+  it("match k of n if every node has a pod", () => {
     const pods = solvedLevels(
       `architecture: orchestrated\nnodes: 3\nservice: {need: 2}\npods: {count: 3, perNode: 1}\n${MODES}`,
     );
@@ -57,7 +57,7 @@ takeover: immediate
 coverage: 100%
 crews: unlimited
 `;
-  /** Of 4 nodes, each down for a fifth of the time, fewer than `least` work. */
+  /** Returns the probability that fewer than `min` of 4 nodes work, if each is down a fifth of the time. */
   const fewerThan = (least: number) =>
     [1, 4, 6, 4].slice(0, least).reduce((sum, ways, up) => sum + ways * 0.8 ** up * 0.2 ** (4 - up), 0);
 
@@ -66,13 +66,13 @@ crews: unlimited
     [6, 2, 3],
     [4, 4, 1],
     [5, 2, 3],
-  ])("%d services with room for %d a node need %d nodes, whichever", (count, perNode, least) => {
+  ])("%d services with room for %d per node need any %d nodes", (count, perNode, least) => {
     const pods = `pods: {count: ${count}, perNode: ${perNode}, are: services}\n`;
     const { down } = solvedLevels(`architecture: orchestrated\nnodes: 4\n${pods}${instant}`);
     expect(down! / fewerThan(least)).toBeCloseTo(1, 9);
   });
 
-  it("wait where they must be spread over zones and one of two is lost; where they had better be, they move", () => {
+  it("wait if spreading is required and one of two zones is lost, and move if it is only preferred", () => {
     const zone = (name: string) =>
       `{name: ${name}, kind: zone, nodes: 2, life: {exponential: 100h}, repair: {exponential: 25h}, detection: immediate, restart: immediate}`;
     const down = (spread: string) =>
@@ -85,7 +85,7 @@ takeover: immediate\ncoverage: 100%\n`).down!;
     expect(problems("architecture: orchestrated\npods: {perNode: 3, spread: required}\n")[0]).toContain("zones");
   });
 
-  it("keep the room of a node free where admission control is asked for it", () => {
+  it("keep a node's capacity free under admission control", () => {
     const text = (pods: string) => `architecture: orchestrated\nnodes: 4\npods: ${pods}\n`;
     expect(complaintsOf(text("{count: 9, perNode: 3, reserve: 1}"))).toBe("");
     expect(complaintsOf(text("{count: 10, perNode: 3, reserve: 1}"))).toContain(
@@ -98,7 +98,9 @@ takeover: immediate\ncoverage: 100%\n`).down!;
     );
   });
 
-  it("have gathered when the long run begins, however seldom redundant parts let a node fail", { tags: "deep" }, () => {
+  it("reach their steady-state placement within the warm-up, even if redundant components make node failures rare", {
+    tags: "deep",
+  }, () => {
     const disks = "life: {exponential: 1000h}, repair: {exponential: 10h}, parts: {count: 2, swap: {exponential: 40h}}";
     const text = `architecture: orchestrated
 nodes: 3
@@ -117,7 +119,7 @@ horizon: 1y
     expect(high - low).toBeLessThan(exact / 2);
   });
 
-  it("may gather on one node long before it fails, which rare outages drawn more often would leave out", {
+  it("fall back to plain Monte Carlo if they can concentrate on one node, which rare-event simulation would miss", {
     tags: "deep",
   }, () => {
     const text = `architecture: orchestrated

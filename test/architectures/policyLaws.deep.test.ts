@@ -29,14 +29,14 @@ interface Cell {
   readonly policy: Policy;
 }
 
-/** A law, and where it does not hold: then `unless` says why. */
+/** A property to test. Where it does not hold, `unless` gives the reason. */
 interface Law {
   readonly says: string;
   readonly unless?: (cell: Cell) => string | undefined;
-  /** What the clusters of a cell have to be for the law to be about them. */
+  /** Adapts a cell's clusters to the preconditions of the property. */
   readonly given?: ((draft: Draft, cell: Cell) => Draft) | undefined;
   readonly clusters: number;
-  /** False when it could not be told, because the chain is too large. */
+  /** Returns whether the property holds, or undefined if the chain is too large to tell. */
   readonly holds: (
     model: (draft: Draft, scale?: number) => ClusterModel,
     draft: Draft,
@@ -49,7 +49,7 @@ const NEVER = { law: "never", mean: 0 } as const;
 
 const isOf = (cell: Cell, ...names: string[]): boolean => names.includes(cell.architecture.name);
 
-/** Plays the first events of a run; `seen` is told of the world after each. */
+/** Simulates the first events of a run, calling `onEvent` after each. */
 function play(model: ClusterModel, seen: (simulation: Simulation<ReturnType<ClusterModel["newWorld"]>>) => void): void {
   const simulation = new Simulation(model, masterKey("policies"));
   simulation.reset(0);
@@ -71,7 +71,7 @@ function rowOf(model: ClusterModel, scale = 1): number[] {
   return [...watch.replicate(0)];
 }
 
-/** Long-run means of every level; null when the chain is too large or has two long runs. */
+/** Returns the steady-state mean of every reward, or null if the chain is too large or has no unique steady state. */
 function solved(model: ClusterModel, maxStates = MOST_STATES): Record<string, number> | null {
   try {
     const chain = enumerate(model, { maxStates });
@@ -99,7 +99,9 @@ const IMPROVEMENTS: Readonly<Record<string, (draft: Draft) => Draft>> = {
     withModes(draft, (mode) => ({ ...mode, detection: quicker(mode.detection, 3) })),
 };
 
-/** A cluster whose chain is small: short lives, one draw of coverage less, and what concerns others done at once. */
+/**
+ * Simplifies a cluster so that its chain is small: short lifetimes, perfect coverage, and immediate membership actions.
+ */
 function small(draft: Draft): Draft {
   const { network, quorum, fencing, takeover } = draft;
   const brief = withModes(draft, (mode) => ({
@@ -118,7 +120,7 @@ function small(draft: Draft): Draft {
   };
 }
 
-/** Work is kept where quorum is lost: what is not stopped sooner for being noticed sooner. */
+/** Keeps serving when quorum is lost, so that faster detection does not stop the work sooner. */
 const freezing = (draft: Draft, { policy }: Cell): Draft =>
   policy.quorum === "none" ? small(draft) : { ...small(draft), quorum: { ...draft.quorum!, whenLost: "freeze" } };
 
@@ -185,7 +187,7 @@ const LAWS: readonly Law[] = [
   {
     says: "there are never two writers",
     clusters: 5,
-    // Where every node writes, who is cut off has to stop at once; nobody else can be blamed for it.
+    // If every node writes, a node that is cut off must stop at once for the property to hold.
     given: (draft, cell) =>
       isOf(cell, "active-active")
         ? {
@@ -289,7 +291,7 @@ const LAWS: readonly Law[] = [
         expect(copy.due).toBe(original.due);
         expect([...copy.world.cells]).toEqual([...original.world.cells]);
       });
-      // The copy of the last moment goes on as its original does.
+      // A copy of the last state continues exactly as the original does.
       let last: number[] = [];
       play(built, (original) => {
         last = [original.now, original.due, ...original.world.cells];
@@ -300,21 +302,21 @@ const LAWS: readonly Law[] = [
 ];
 
 /**
- * Designs of nodes that agree among themselves: between sites it is sites that take over from one another, and a scheduler decides for
- * pods and jobs.
+ * The designs whose nodes agree among themselves. In the others, sites take over from each other or a scheduler
+ * decides.
  */
 const AGREEING = ARCHITECTURES.filter(
   (design) => design.defaultNodes > 1 && !spansSites(design) && !design.placesPods && !doesOneJob(design),
 );
 
-/** What has a meaning: writes that need a majority need no policy besides, and no fencing. */
+/** The meaningful combinations. Writes that need a majority need no other policy and no fencing. */
 const CELLS: readonly Cell[] = AGREEING.flatMap((architecture) =>
   POLICIES.filter(
     ({ quorum, fencing }) => architecture.name !== "quorum" || (quorum.startsWith("majority") && !fencing),
   ).map((policy) => ({ architecture, policy })),
 );
 
-/** Clusters of a cell that the law could be told of, until there are as many as it asks for. */
+/** Checks a property on a cell's clusters until it has the required number of conclusive results. */
 function verdicts(law: Law, cell: Cell): boolean[] {
   const { architecture, policy } = cell;
   const model = (draft: Draft, scale = 1) => architecture.design(specOf(draft, scale)).model as ClusterModel;
@@ -322,7 +324,7 @@ function verdicts(law: Law, cell: Cell): boolean[] {
   for (const draft of fc.sample(dividedDraft(architecture, policy), { seed: 2026, numRuns: 6 * law.clusters })) {
     const verdict = law.holds(model, law.given?.(draft, cell) ?? draft, cell);
     if (verdict !== undefined) told.push(verdict);
-    // What holds of any cluster holds with partitions and false suspicions as well.
+    // A property that holds for any cluster must also hold with partitions and false suspicions.
     if (!law.given && draft.nodes > 1) told.push(law.holds(model, withTroubles(draft, told.length), cell) ?? true);
     if (told.length >= law.clusters) break;
   }
@@ -341,8 +343,8 @@ describe.each(CELLS)("$architecture.name, quorum $policy.quorum, fencing $policy
   }
 });
 
-/** Where a law does not hold there are clusters that break it: what `unless` says is so, and not only an excuse. */
-describe("what is no law under every policy", () => {
+/** Finds counterexamples where a property is waived, to show that the reason given by `unless` is real. */
+describe("properties that do not hold under every policy", () => {
   const named = (name: string) => ARCHITECTURES.find((architecture) => architecture.name === name)!;
   const law = (says: string) => LAWS.find((one) => one.says === says)!;
   const neither: Policy = { quorum: "none", fencing: false };
@@ -360,12 +362,12 @@ describe("what is no law under every policy", () => {
     );
   });
 
-  it("a pair that nothing keeps apart may be down longer with faster repair", () => {
+  it("a pair without quorum or fencing may have more downtime with faster repair", () => {
     const faster = { ...law("it is not down longer with faster repair"), given: undefined, clusters: 12 };
     expect(verdicts(faster, { architecture: named("active-passive"), policy: neither })).toContain(false);
   });
 
-  it("one more voter raises the majority: four members are down longer than three", () => {
+  it("an extra voter raises the majority: four members have more downtime than three", () => {
     const three = fc
       .sample(dividedDraft(named("quorum"), { quorum: "majority", fencing: false }), {
         seed: 2026,

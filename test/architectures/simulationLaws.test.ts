@@ -20,7 +20,7 @@ const observing = (scale = 1): Observation => ({
   rtoFrom: "disruption",
 });
 
-/** Rows of the replications with the given numbers, in that order, as plain numbers. */
+/** Returns the result rows of the replications with the given indices, in that order, as plain arrays. */
 function rowsOf(model: Model, numbers: readonly number[], scale = 1, seed = "laws"): number[][] {
   const watch = watchOf(model, seed, observing(scale));
   return numbers.map((number) => [...watch.replicate(number)]);
@@ -35,9 +35,9 @@ const causes = (model: Model, row: readonly number[], partition: string): number
     0,
   );
 
-/** The laws, each tried on a share of the clusters. */
+/** Defines the property tests, each run on the given share of the sampled clusters. */
 const laws = (share: number) => (architecture: Architecture) => {
-  it("gives the same observations for the same seed, and others for another", () => {
+  it("gives the same observations for the same seed, and different ones for another", () => {
     let differ = 0;
     fc.assert(
       fc.property(anyDraft(architecture), (draft) => {
@@ -76,7 +76,7 @@ const laws = (share: number) => (architecture: Architecture) => {
     );
   });
 
-  it("charges each second of downtime once to a phase and once to an origin", () => {
+  it("attributes each second of downtime to exactly one phase and one origin", () => {
     fc.assert(
       fc.property(anyDraft(architecture), (draft) => {
         const model = modelOf(architecture, draft);
@@ -91,7 +91,7 @@ const laws = (share: number) => (architecture: Architecture) => {
     );
   });
 
-  it("scales: all times twice as long give each duration exactly twice as long", () => {
+  it("doubles every duration exactly when all times are doubled", () => {
     const SQUARED = new Set<number>([Column.OUTAGE_SQUARES, Column.SERVICE_SQUARES]);
     const COUNTS = new Set<number>([
       Column.EVENTS,
@@ -109,7 +109,7 @@ const laws = (share: number) => (architecture: Architecture) => {
       ...columns(Column.OUTAGES_OF, Column.YEARS_VIOLATED_OF),
       ...columns(Column.DATA_LOSSES, Column.LEVELS),
     ]);
-    // A year stays a year.
+    // Columns tied to calendar years do not scale.
     const CALENDAR = new Set<number>([
       Column.YEARS_VIOLATED,
       Column.VIOLATION_AHEAD,
@@ -127,7 +127,7 @@ const laws = (share: number) => (architecture: Architecture) => {
     );
   });
 
-  it("is up, degraded or down at every moment, and its world never contradicts itself", () => {
+  it("is up, degraded or down at every moment, and never violates an invariant", () => {
     fc.assert(
       fc.property(anyDraft(architecture), (draft) => {
         const model = modelOf(architecture, draft);
@@ -153,10 +153,10 @@ const laws = (share: number) => (architecture: Architecture) => {
   });
 };
 
-describe.each(ARCHITECTURES)("$name keeps the laws of simulation", laws(0.05));
-describe.each(ARCHITECTURES)("$name keeps them in more clusters", { tags: "deep" }, laws(1));
+describe.each(ARCHITECTURES)("$name satisfies the properties of simulation", laws(0.05));
+describe.each(ARCHITECTURES)("$name satisfies the same properties on more clusters", { tags: "deep" }, laws(1));
 
-/** Holds a world against its slow twin; gives the twin's status. */
+/** Checks a world against a recount by scanning, and returns the recounted status. */
 function agreesWithTwin(model: ClusterModel, world: ReturnType<ClusterModel["newWorld"]>): "up" | "degraded" | "out" {
   const { cluster } = model;
   const twin = countByScanning(cluster, world);

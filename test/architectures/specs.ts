@@ -13,20 +13,23 @@ import { uniform } from "../../src/kernel/distributions/uniform.js";
 import { weibull } from "../../src/kernel/distributions/weibull.js";
 import type { Model } from "../../src/kernel/model.js";
 
-/** A law as data, so that it prints, shrinks and can be made again with every time doubled. Means in hours. */
+/**
+ * A distribution as plain data, so that it can be printed, shrunk and rebuilt with all times scaled. Means are in
+ * hours.
+ */
 export interface LawDraft {
   readonly law: "never" | "immediate" | "exponential" | "deterministic" | "uniform" | "weibull" | "lognormal";
   readonly mean: number;
 }
 
-/** The same tree with drafts where laws stand. */
+/** The type `T` with every distribution replaced by a draft. */
 type Drafted<T> = T extends Law ? LawDraft : T extends object ? { readonly [K in keyof T]: Drafted<T[K]> } : T;
 export type Draft = Drafted<ClusterSpec>;
 export type ModeDraft = Draft["classes"][number]["modes"][number];
 
 export const HOUR = 3600;
 
-/** The specification a draft stands for, every time multiplied by `scale`. */
+/** Builds the specification that a draft describes, with all times multiplied by `scale`. */
 export function specOf(draft: Draft, scale = 1): ClusterSpec {
   const built = build(draft, scale) as ClusterSpec;
   return {
@@ -64,7 +67,7 @@ function lawOf({ law, mean: hours }: LawDraft, scale: number): Law {
   }
 }
 
-/** Means between `low` and `high` hours, spread evenly over the orders of magnitude, with few digits. */
+/** Generates log-uniform means between `low` and `high` hours, rounded to three digits. */
 const hoursBetween = (low: number, high: number): Arbitrary<number> =>
   fc
     .double({ min: Math.log(low), max: Math.log(high), noNaN: true })
@@ -87,7 +90,7 @@ const orImmediate =
 
 const IMMEDIATE: LawDraft = { law: "immediate", mean: 0 };
 
-/** Modes 0, 1, 2… of a class are told apart by these names. */
+/** The names of modes 0, 1, 2… of a class. */
 const MODE_NAMES = ["hardware", "os", "application"];
 
 function modes(times: Times, most: number): Arbitrary<ModeDraft[]> {
@@ -118,7 +121,7 @@ function modes(times: Times, most: number): Arbitrary<ModeDraft[]> {
     .map((list) => list.map((mode, i) => ({ name: MODE_NAMES[i], ...mode })));
 }
 
-/** Node classes with the given number of nodes in all. */
+/** Generates node classes with the given total number of nodes. */
 function classes(times: Times, nodes: number, most: number): Arbitrary<Draft["classes"]> {
   const cut = nodes > 1 ? fc.integer({ min: 1, max: nodes }) : fc.constant(1);
   return fc.tuple(cut, modes(times, most), modes(times, most)).map(([first, a, b]) =>
@@ -131,14 +134,14 @@ function classes(times: Times, nodes: number, most: number): Arbitrary<Draft["cl
   );
 }
 
-/** Nodes and where they stand, and nobody who takes them down by plan: beside a network that would take too many states. */
+/** Generates nodes and sites without maintenance, which would need too many states together with a network. */
 function undisturbed(architecture: Architecture, times: Times, nodes: number, mostModes: number): Arbitrary<Draft> {
   return fc
     .tuple(nodesAlone(times, nodes, mostModes), severalSites(architecture, times, nodes))
     .map(([cluster, places]) => ({ ...cluster, ...places }));
 }
 
-/** Everything a cluster may be told, in any combination. */
+/** Generates any combination of cluster settings. */
 function anyCluster(architecture: Architecture, times: Times, nodes: number, mostModes: number): Arbitrary<Draft> {
   return fc
     .tuple(
@@ -150,7 +153,7 @@ function anyCluster(architecture: Architecture, times: Times, nodes: number, mos
     .map(([cluster, places, maintenance, pods]) => ({ ...cluster, ...places, maintenance, ...pods }));
 }
 
-/** Pods that share nodes, for the design that has such; nothing for the others. */
+/** Generates pods for the design that has them, and nothing for the others. */
 function severalPods(architecture: Architecture, nodes: number): Arbitrary<Partial<Draft>> {
   if (!architecture.placesPods) return fc.constant({});
   const pods = fc.record({
@@ -209,8 +212,8 @@ function nodesAlone(times: Times, nodes: number, mostModes: number): Arbitrary<D
 }
 
 /**
- * Planned work on one node after another, which may replace what it finds. Seldom, and not between sites: what multiplies the states
- * of a chain would leave too few small ones.
+ * Generates rolling maintenance, which may replace components. It is rare, and absent from multi-site designs, because
+ * it multiplies the states and would leave too few small chains.
  */
 function upkeep(architecture: Architecture, times: Times): Arbitrary<Draft["maintenance"]> {
   if (spansSites(architecture)) return fc.constant(undefined);
@@ -226,7 +229,7 @@ function upkeep(architecture: Architecture, times: Times): Arbitrary<Draft["main
   return fc.oneof({ weight: 3, arbitrary: fc.constant(undefined) }, { weight: 1, arbitrary: plan.map((one) => [one]) });
 }
 
-/** Two sites which are lost, or only dark, for the designs that have sites, and a recovery between them; nothing for the others. */
+/** Generates two sites that can be destroyed or go down, and a recovery between them, for multi-site designs only. */
 function severalSites(architecture: Architecture, times: Times, nodes: number): Arbitrary<Partial<Draft>> {
   if (!spansSites(architecture) || nodes < 2) return fc.constant({});
   const delays = orImmediate(times);
@@ -267,7 +270,7 @@ function severalSites(architecture: Architecture, times: Times, nodes: number): 
   return drawn as Arbitrary<Partial<Draft>>;
 }
 
-/** The draft without anything that takes several nodes at once. */
+/** Returns the draft without anything that takes down several nodes at once. */
 export const withoutShocks = (draft: Draft): Draft => ({
   ...draft,
   commonCause: undefined,
@@ -275,7 +278,7 @@ export const withoutShocks = (draft: Draft): Draft => ({
   sites: draft.sites?.map((site) => ({ ...site, fails: undefined })),
 });
 
-/** What an architecture takes without complaint and, with everything new, serves. */
+/** Returns whether an architecture accepts a draft, and the service is up when everything is new. */
 function fits(architecture: Architecture, draft: Draft): boolean {
   const spec = specOf(draft);
   return architecture.complaints(spec).length === 0 && servesWhenNew(architecture, spec);
@@ -288,26 +291,30 @@ function servesWhenNew(architecture: Architecture, spec: ClusterSpec): boolean {
   return levels[0] === 0;
 }
 
-/** Clusters of the architecture under any laws, for what only a simulation can do. */
+/** Generates clusters of an architecture with arbitrary distributions, for tests that only simulate. */
 export const anyDraft = (architecture: Architecture): Arbitrary<Draft> =>
   nodesOf(architecture, 6)
     .chain((nodes) => anyCluster(architecture, anyTimes, nodes, 3))
     .filter((draft) => fits(architecture, draft));
 
-/** Clusters of the architecture that are Markov chains as they stand. */
+/** Generates clusters of an architecture that are exact Markov chains. */
 export const exponentialDraft = (architecture: Architecture): Arbitrary<Draft> =>
   nodesOf(architecture, 4)
     .chain((nodes) => anyCluster(architecture, exponentialTimes, nodes, 2))
     .filter((draft) => fits(architecture, draft));
 
-/** Base semantics: nodes of one class with one way to fail, hot spares, exponential laws. */
+/**
+ * Generates clusters with base semantics: one node class with one failure mode, hot spares and exponential
+ * distributions.
+ */
 export function baseDraft(architecture: Architecture, cluster = anyCluster): Arbitrary<Draft> {
-  // A service that moves back costs an outage each time, so that what is better may move it more often.
+  // Each failback costs an outage, so an improvement could increase downtime by causing more of them.
   const stays = ({ recovery }: Draft) => recovery && { ...recovery, failback: undefined };
   const plain = (draft: Draft): Draft => ({
     ...draft,
     recovery: stays(draft),
-    // Nodes with room for several let pods spread as they come back: what must all be up then has more nodes to lose.
+    // With several pods per node, pods spread out as nodes return, so a service that needs all of them depends on more
+    // nodes.
     pods: draft.pods && { ...draft.pods, perNode: 1 },
     classes: [{ name: "a", count: draft.nodes, modes: draft.classes[0].modes.slice(0, 1).map(ordinary) }],
     standby: { ...draft.standby, factor: 1, latent: 0 },
@@ -329,7 +336,7 @@ const ordinary = (mode: ModeDraft): ModeDraft => ({
   parts: { count: 1, need: 1, swap: IMMEDIATE },
 });
 
-/** Numbers of nodes that the architecture takes, up to `most`. */
+/** Generates the node counts that an architecture accepts, up to `max`. */
 function nodesOf(architecture: Architecture, most: number): Arbitrary<number> {
   const accepted = Array.from({ length: most }, (_, i) => i + 1).filter((nodes) => {
     const [draft] = fc.sample(anyCluster(architecture, exponentialTimes, nodes, 1), { seed: 1, numRuns: 1 });
@@ -340,17 +347,17 @@ function nodesOf(architecture: Architecture, most: number): Arbitrary<number> {
   return fc.constantFrom(...accepted);
 }
 
-/** The draft with every law at the places `pick` names made quicker by a factor. */
+/** Returns a distribution draft with its mean divided by `factor`. */
 export function quicker(law: LawDraft, factor: number): LawDraft {
   return { ...law, mean: law.mean / factor };
 }
 
-/** The draft with its modes changed. */
+/** Returns the draft with `change` applied to every failure mode. */
 export function withModes(draft: Draft, change: (mode: ModeDraft) => ModeDraft): Draft {
   return { ...draft, classes: draft.classes.map((kind) => ({ ...kind, modes: kind.modes.map(change) })) };
 }
 
-/** Who may go on in a divided cluster, and whether lost nodes are made sure to be off. */
+/** Which side may continue in a partitioned cluster, and whether lost nodes are fenced. */
 export interface Policy {
   readonly quorum: "none" | "majority" | "majority with witness" | "votequorum, waiting for all" | "dynamic";
   readonly fencing: boolean | "watchdog";
@@ -369,8 +376,8 @@ function counted({ quorum }: Policy): "none" | "majority" | "votequorum" | "dyna
 }
 
 /**
- * The architecture's clusters of at most three nodes, in base semantics, in two racks whose link fails often, under a policy.
- * Fencing is reliable: an attempt may fail, and then a person makes sure.
+ * Generates clusters of at most three nodes with base semantics and the given policy, in two racks whose link fails
+ * often. Fencing is reliable: if an attempt fails, an operator confirms that the node is off.
  */
 export function dividedDraft(architecture: Architecture, policy: Policy): Arbitrary<Draft> {
   const delays = orImmediate(exponentialTimes);
@@ -429,7 +436,7 @@ export function dividedDraft(architecture: Architecture, policy: Policy): Arbitr
 
 const TROUBLES = ["split", "one-way", "bridge", "one", "majority"] as const;
 
-/** The draft with a partition that comes and goes, one kind after another by `i`, and living nodes that are taken for dead. */
+/** Adds a recurring partition, whose kind cycles with `i`, and false suspicions of live nodes. */
 export function withTroubles(draft: Draft, i: number): Draft {
   const kinds = TROUBLES.filter((kind) => draft.nodes > 2 || (kind !== "bridge" && kind !== "majority"));
   const kind = kinds[i % kinds.length]!;
@@ -444,7 +451,7 @@ export function withTroubles(draft: Draft, i: number): Draft {
 
 export const SEED = 2026;
 
-/** How often a law is tried: always the same drafts. */
+/** Returns options for a property test with a fixed seed, so that it always tries the same drafts. */
 export const runs = (numRuns: number) => ({ seed: SEED, numRuns: Math.ceil(numRuns) });
 
 export const modelOf = (architecture: Architecture, draft: Draft, scale = 1): Model =>

@@ -23,8 +23,9 @@ const HOUR = 3600;
 const YEAR = 8766 * HOUR;
 
 /*
- * A toy that knows nothing of clusters: two machines and one repairman. He mends the machine that waits longest; when
- * it works again he has, with some probability, a coffee, and whatever breaks meanwhile waits.
+ * A toy model that does not use the cluster code: two machines and one repairman. He repairs the machine that has
+ * waited longest. Afterwards he takes a coffee break with some probability, and any machine that breaks meanwhile
+ * waits.
  */
 const toy = { life: 100 * HOUR, repair: 5 * HOUR, coffee: 3 * HOUR, thirst: 0.3 };
 
@@ -119,10 +120,10 @@ function workshop(): Model<Workshop> {
 }
 
 /**
- * The same by hand. h and c: he is at work or has coffee; the digit: machines broken. Flow up = flow down across each
- * number of broken machines (rates a = 1/life, m = 1/repair, g = 1/coffee, b = thirst):
- * 2a(h0 + c0) = m·h1 and a(h1 + c1) = m·h2; balance of c0, c1, c2: (2a + g)c0 = bm·h1,
- * (a + g)c1 = bm·h2 + 2a·c0, g·c2 = a·c1. Solved with h1 = 1.
+ * Solves the toy model by hand. In a state name, h means available and c on a coffee break, and the digit is the number
+ * of broken machines. With a = 1/life, m = 1/repair, g = 1/coffee and b = thirst, the flows between levels balance:
+ * 2a(h0 + c0) = m·h1 and a(h1 + c1) = m·h2. The balance equations of c0, c1 and c2 are (2a + g)c0 = bm·h1, (a + g)c1 =
+ * bm·h2 + 2a·c0 and g·c2 = a·c1. They are solved with h1 = 1.
  */
 function byHand() {
   const [a, m, g] = [1 / toy.life, 1 / toy.repair, 1 / toy.coffee];
@@ -143,10 +144,10 @@ function byHand() {
   };
 }
 
-describe("a toy model of its own", () => {
+describe("a custom model that is not a cluster", () => {
   const known = byHand();
 
-  it("is solved exactly, without the enumerator knowing it", () => {
+  it("is solved exactly, although state-space generation knows nothing about it", () => {
     const chain = enumerate(workshop());
     const pi = steadyState(chain);
     expect(chain.states).toBe(6);
@@ -157,7 +158,7 @@ describe("a toy model of its own", () => {
     expect((longRunMean(pi, riseRates(chain, levelVector(chain, 0))) * YEAR) / known.outagesPerYear).toBeCloseTo(1, 12);
   });
 
-  it("is simulated, with intervals that hold what was found by hand", () => {
+  it("is simulated with confidence intervals that contain the hand-computed values", () => {
     const model = workshop();
     const observation: Observation = {
       warmup: 200 * HOUR,
@@ -181,7 +182,7 @@ describe("a toy model of its own", () => {
     expect(figures.outageDuration?.count).toBeGreaterThan(1000);
   });
 
-  it("gives all figures of a study, exact beside simulated", () => {
+  it("gives all exact metrics of a study", () => {
     const figures = exactFigures(workshop(), YEAR);
     expect(figures.unavailability.mean ?? 0).toBeCloseTo(known.down, 12);
     expect((figures.downtimeByPhase.coffee.mean ?? 0) / known.inCoffee).toBeCloseTo(1, 12);
@@ -189,7 +190,7 @@ describe("a toy model of its own", () => {
   });
 });
 
-/** A toy design as a plain object, on the cluster model. */
+/** A toy architecture, defined as a plain object on top of the cluster model. */
 const mirroredPair: Architecture = {
   name: "mirrored-pair",
   summary: "two nodes with the same work; one is enough",
@@ -233,12 +234,12 @@ describe("a toy architecture as a plain object", () => {
     backup: { every: 1, takes: 1, declare: at("immediate"), provision: at("immediate"), restore: at("immediate") },
   });
 
-  it("complains like any other", () => {
+  it("validates its specification like any other", () => {
     expect(mirroredPair.complaints({ ...spec, nodes: 3 })).toHaveLength(1);
     expect(mirroredPair.complaints(spec)).toEqual([]);
   });
 
-  it("gets both readings: two units, one crew, P(both down) = 2ρ²/(1 + 2ρ + 2ρ²)", () => {
+  it("is both solved and simulated: two units, one crew, P(both down) = 2ρ²/(1 + 2ρ + 2ρ²)", () => {
     const rho = 10 / 1000;
     const known = (2 * rho * rho) / (1 + 2 * rho + 2 * rho * rho);
     const { model } = mirroredPair.design(spec);
@@ -250,7 +251,7 @@ describe("a toy architecture as a plain object", () => {
     expect(high).toBeGreaterThan(known);
   });
 
-  it("is answered in full, money and verdicts included, without a place in the registry", () => {
+  it("gets a full result, including costs and verdicts, without being registered", () => {
     const asked = scenario("architecture: active-passive\nhorizon: 5y\nobjectives: {rto: 1h}\nseed: toy\n");
     const design = mirroredPair.design(asked.spec);
     const exact = answer(asked, design, { ...DEFAULT_ASK, method: "exact" });
@@ -262,7 +263,7 @@ describe("a toy architecture as a plain object", () => {
     expect(simulated.unavailability.high).toBeGreaterThan(0);
   });
 
-  it("is told which of its laws the exact reading had to replace", () => {
+  it("gets a note about the distributions that the exact solver had to approximate", () => {
     const [kind] = spec.classes;
     const [mode] = kind.modes;
     const slowly = { ...mode, repair: lognormal({ mean: 10 * HOUR, sigma: 1 }) };

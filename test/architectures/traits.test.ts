@@ -4,7 +4,7 @@ import { ARCHITECTURES } from "../../src/architectures/registry.js";
 import type { ClusterModel } from "../../src/cluster/model.js";
 import { doesOneJob, spansSites } from "../../src/cluster/traits.js";
 
-/** Others go by what a design declares: where its model does something else, they would be wrong about it in silence. */
+/** Other code relies on a design's declared traits, and would be silently wrong if its model behaved differently. */
 it.each(ARCHITECTURES)("$name declares the traits that its model has", (architecture) => {
   const { scenario, design } = questionFrom({ architecture: architecture.name }, {});
   const { plant } = (design.model as ClusterModel).cluster;

@@ -13,7 +13,7 @@ function writeTables(tables: Readonly<Record<string, string>>): string {
   return folder;
 }
 
-/** The hours that the scores, which add 0.1 before taking logarithms, map to `value`. */
+/** Returns the hours that map to `value` in the scores, which add 0.1 before taking logarithms. */
 const fromLog = (value: number): number => Math.exp(value) - 0.1;
 
 describe("scores of the back-test", () => {

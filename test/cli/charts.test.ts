@@ -14,7 +14,7 @@ async function drawn(name: string, ...flags: string[]): Promise<Buffer> {
   return readFileSync(file);
 }
 
-/** Dark and light pixels in the strip where the title stands. */
+/** Counts the dark and light pixels in the strip that contains the title. */
 function strip(png: Buffer) {
   const [width, height] = [png.readUInt32BE(16), png.readUInt32BE(20)];
   const image = `<image width="${width}" height="${height}" href="data:image/png;base64,${png.toString("base64")}"/>`;
@@ -30,19 +30,19 @@ function strip(png: Buffer) {
 }
 
 describe("--chart", () => {
-  it.concurrent("paints a PNG with its letters, whatever fonts are installed", async () => {
+  it.concurrent("renders a PNG with text, whatever fonts are installed", async () => {
     const { dark, light } = strip(await drawn("c.png"));
     expect(dark).toBeGreaterThan(1000);
     expect(light).toBeGreaterThan(10 * dark);
   });
 
-  it.concurrent("paints for a dark page", async () => {
+  it.concurrent("renders a dark theme with --dark", async () => {
     const { dark, light } = strip(await drawn("c.png", "--dark"));
     expect(light).toBeGreaterThan(1000);
     expect(dark).toBeGreaterThan(10 * light);
   });
 
-  it.concurrent("writes a page that needs nothing else, and a specification others can draw", async () => {
+  it.concurrent("writes a self-contained HTML page, and a Vega-Lite specification", async () => {
     const page = String(await drawn("c.html"));
     expect(page).toContain("prefers-color-scheme: dark");
     expect(page).not.toMatch(/<(script|link rel="stylesheet"|img)/);
@@ -55,13 +55,13 @@ describe("--chart", () => {
   it.concurrent.each([
     [["--chart", "c.jpg"], /^c\.jpg: is written as \.svg or \.png or \.html or \.vl\.json; try "c\.svg"/],
     [["--dark"], /^--dark: is about a chart, and none is asked for/],
-  ])("%j is understood before anything is played", async (flags, complaint) => {
+  ])("rejects %j before running the drill", async (flags, complaint) => {
     const { code, stderr, files } = await hasim([...drill, ...flags]);
     expect({ code, files }).toEqual({ code: 2, files: [] });
     expect(stderr).toMatch(complaint);
   });
 
-  it.concurrent("names the charts there are where one is not", async () => {
+  it.concurrent("lists the available charts if the requested one does not exist", async () => {
     const words = ["run", "--arch", "single", "--replications", "20", "--chart", "c.svg", "--draw", "layout"];
     const { code, stderr } = await hasim(words);
     expect(code).toBe(2);

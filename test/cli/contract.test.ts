@@ -5,8 +5,8 @@ import { hasim, hasimAlone } from "./hasim.js";
 
 const scenario = (name: string) => fileURLToPath(new URL(`../../scenarios/${name}`, import.meta.url));
 
-describe("the command line is a contract", () => {
-  it.concurrent("the same seed gives the same bytes, another seed others", async () => {
+describe("the command line's contract", () => {
+  it.concurrent("the same seed gives identical output, and another seed different output", async () => {
     const ask = (seed: string, by = hasim) => by(["run", "--arch", "active-passive", "--json", "--seed", seed]);
     const [a, again, b] = await Promise.all([ask("a"), ask("a", hasimAlone), ask("b")]);
     expect(again.stdout).toBe(a.stdout);
@@ -14,7 +14,9 @@ describe("the command line is a contract", () => {
     expect(a.code).toBe(0);
   });
 
-  it.concurrent("a run cut short can be replayed with the replications it prints", { tags: "deep" }, async () => {
+  it.concurrent("a run stopped by its event limit can be reproduced with the replication count it prints", {
+    tags: "deep",
+  }, async () => {
     const words = ["run", "--arch", "n+1", "--json", "--precision", "1%", "--max-events", "10000"];
     const auto = JSON.parse((await hasim(words)).stdout);
     const replayed = JSON.parse((await hasim([...words, "--replications", String(auto.replications)])).stdout);
@@ -22,7 +24,7 @@ describe("the command line is a contract", () => {
     expect(replayed.unavailability).toEqual(auto.unavailability);
   });
 
-  it.concurrent("a run that its time is up for is replayed byte for byte", { tags: "deep" }, async () => {
+  it.concurrent("a run stopped by its time limit can be reproduced byte for byte", { tags: "deep" }, async () => {
     const words = ["run", "--arch", "n+1", "--precision", "0.1%", "--json"];
     const timed = await hasim([...words, "--max-time", "1s"]);
     const { cut, replications } = JSON.parse(timed.stdout);
@@ -30,14 +32,14 @@ describe("the command line is a contract", () => {
     expect((await hasim([...words, "--replications", String(replications)])).stdout).toBe(timed.stdout);
   });
 
-  it.concurrent("an objective that is missed gives exit code 1, one that is met 0", async () => {
+  it.concurrent("exits with 1 if an objective is missed, and with 0 if it is met", async () => {
     const judged = (rto: string) => hasim(["run", "--arch", "active-passive", "--rto", rto, "--json"]);
     const [missed, met] = await Promise.all([judged("5s"), judged("4d")]);
     expect([missed.code, JSON.parse(missed.stdout).rto.verdict]).toEqual([1, "missed"]);
     expect([met.code, JSON.parse(met.stdout).rto.verdict]).toEqual([0, "met"]);
   });
 
-  it.concurrent("solve and run agree within the interval of the simulation", { tags: "deep" }, async () => {
+  it.concurrent("solve and run agree within the simulation's confidence interval", { tags: "deep" }, async () => {
     const [exact, simulated] = await Promise.all(
       [["solve"], ["run", "--method", "crude"]].map(async (words) =>
         JSON.parse((await hasim([...words, scenario("reference/L2.yaml"), "--json"])).stdout),
@@ -48,7 +50,7 @@ describe("the command line is a contract", () => {
     expect(simulated.unavailability.high).toBeGreaterThan(exact.unavailability.mean * 0.98);
   });
 
-  it.concurrent("nothing is ever printed as 100 % or 0 ± 0", async () => {
+  it.concurrent("never prints an availability of 100% or an estimate of 0 ± 0", async () => {
     const quiet = "architecture: active-passive\nnode: {failures: {hardware: {life: 900y, repair: 1h}}}\nhorizon: 1y\n";
     const { stdout } = await hasim(["run", "s.yaml", "--replications", "30", "--json"], { "s.yaml": quiet });
     const result = JSON.parse(stdout);
@@ -58,7 +60,7 @@ describe("the command line is a contract", () => {
     expect(result.outagesPerYear.high).toBeCloseTo(-Math.log(0.05) / 30, 10);
   });
 
-  it.concurrent("compare draws the same storms for every design and writes a chart", { tags: "deep" }, async () => {
+  it.concurrent("compare uses common random numbers for all designs and writes a chart", { tags: "deep" }, async () => {
     const words = ["compare", "--arch", "active-passive,single", "--chart", "c.svg", "--csv", "c.csv", "--json"];
     const { code, stdout, files } = await hasim(words);
     const { results, differences } = JSON.parse(stdout);
@@ -68,7 +70,7 @@ describe("the command line is a contract", () => {
     expect(differences[0].downtimePerYear.low).toBeGreaterThan(0);
   });
 
-  it.concurrent("three of five with any law: eleven nines, as the product form has them", {
+  it.concurrent("a 3-of-5 cluster with non-exponential distributions has the eleven nines of the product form", {
     tags: "deep",
   }, async () => {
     const text = [
@@ -83,7 +85,7 @@ describe("the command line is a contract", () => {
     ].join("\n");
     const { stdout } = await hasim(["run", "s.yaml", "--method", "accelerated", "--json"], { "s.yaml": text });
     const { method, unavailability } = JSON.parse(stdout);
-    // Independent repair: only q = MTTR/(MTTF + MTTR) matters. U = Σ_{j>2} C(5, j) q^j (1 − q)^{5 − j}.
+    // With independent repair, only q = MTTR/(MTTF + MTTR) matters. U = Σ_{j>2} C(5, j) q^j (1 − q)^{5 − j}.
     const q = 1 / 8761;
     const exact = 10 * q ** 3 * (1 - q) ** 2 + 5 * q ** 4 * (1 - q) + q ** 5;
     expect(method).toBe("accelerated");
@@ -92,12 +94,12 @@ describe("the command line is a contract", () => {
     expect(unavailability.high / unavailability.low).toBeLessThan(1.12);
   });
 
-  it.concurrent("the version is that of the package, and is printed without loading anything", async () => {
+  it.concurrent("--version prints the package's version without loading anything", async () => {
     const { version } = JSON.parse(readFileSync(new URL("../../package.json", import.meta.url), "utf8"));
     expect((await hasimAlone(["--version"])).stdout).toBe(`${version}\n`);
   });
 
-  it.concurrent("nines: 99.9 % is 8.77 h a year, 99.99 % 52.6 min, 99.999 % 5.26 min", async () => {
+  it.concurrent("nines gives 8.77 h a year for 99.9%, 52.6 min for 99.99% and 5.26 min for 99.999%", async () => {
     const { rows } = JSON.parse((await hasim(["nines", "--json"])).stdout);
     const year = (share: number) =>
       rows.find((row: { availability: number }) => Math.abs(row.availability - share) < 1e-9);

@@ -16,7 +16,7 @@ const kill = ["drill", "--platform", "etcd", "--fault", "kill"];
 const ETCD_CLIENTS = ["clients.silenceTo", "clients.retry"];
 
 describe("hasim drill", () => {
-  it.concurrent("needs no file, and the same seed gives the same bytes", async () => {
+  it.concurrent("needs no file, and gives identical output for the same seed", async () => {
     const ask = (seed: string) => hasim([...kill, "--trials", "200", "--seed", seed, "--json"]);
     const [a, again, b] = await Promise.all([ask("a"), ask("a"), ask("b")]);
     expect(a.code).toBe(0);
@@ -36,7 +36,7 @@ describe("hasim drill", () => {
     expect(result.assumptions.map(({ what }: { what: string }) => what)).toEqual([...own, ...ETCD_CLIENTS]);
   });
 
-  it.concurrent("takes settings one by one, those in a block too", async () => {
+  it.concurrent("accepts individual settings, including nested ones", async () => {
     const [etcd, ring] = await Promise.all([
       hasim([...kill, "--set", "heartbeat=500ms", "--set", "election=5s", "--trials", "50", "--json"]),
       hasim([
@@ -64,7 +64,7 @@ describe("hasim drill", () => {
     expect(JSON.parse(ring.stdout).settings.ring).toMatchObject({ token: 1, nodes: 3 });
   });
 
-  it.concurrent("exits with 1 when a threshold does not hold, and writes what CI reads", async () => {
+  it.concurrent("exits with 1 if a threshold fails, and writes JUnit XML", async () => {
     const words = [...kill, "--trials", "300", "--threshold", "ttr p99 < 1s", "--threshold", "ttd max < 1h"];
     const junit = join(mkdtempSync(join(tmpdir(), "hasim-junit-")), "drill.xml");
     const { code, stdout } = await hasim([...words, "--junit", junit]);
@@ -74,7 +74,7 @@ describe("hasim drill", () => {
     expect(readFileSync(junit, "utf8")).toContain('tests="2" failures="1"');
   });
 
-  it.concurrent("plays a scenario, flags over it", async () => {
+  it.concurrent("runs a scenario file, with flags overriding it", async () => {
     const file = `${folder("drills")}sentinel-default-timeout.yaml`;
     const [asIs, sooner] = await Promise.all([
       hasim(["drill", file, "--json"]),
@@ -84,7 +84,7 @@ describe("hasim drill", () => {
     expect([sooner.code, JSON.parse(sooner.stdout).thresholds[0].expression]).toEqual([0, "ttrClients p95 < 10s"]);
   });
 
-  it.concurrent("tells when clients are back, by settings of their own, and holds the RTO against them unless told", {
+  it.concurrent("reports when clients recover, using their own settings, and applies the RTO to them by default", {
     tags: "deep",
   }, async () => {
     const words = ["drill", "--platform", "keepalived", "--fault", "stop", "--rto", "1s"];
@@ -101,13 +101,13 @@ describe("hasim drill", () => {
       { objective: 1, at: "server" },
     ]);
     expect(held.trials.ttrClients).toEqual(loose.trials.ttrClients);
-    // The skew, and an attempt each 10 s.
+    // The skew time, plus one retry every 10 s.
     expect(Math.abs(held.trials.ttrClients.mean.mean - 5.609)).toBeLessThan((5 * 10) / Math.sqrt(12 * 1000));
     expect(wrong.code).toBe(2);
     expect(wrong.stderr).toContain('clients.rety: unknown key; try "retry"');
   });
 
-  it.concurrent("says which settings the software uses otherwise, and plays with those", async () => {
+  it.concurrent("reports the settings that the platform changes, and uses the changed values", async () => {
     const patroni = ["drill", "--platform", "patroni", "--fault", "kill"];
     const words = [...patroni, "--set", "ttl=1s", "--set", "loopWait=1s", "--set", "retryTimeout=0s"];
     const [text, json] = await Promise.all([hasim(words), hasim([...words, "--json"])]);
@@ -124,11 +124,11 @@ describe("hasim drill", () => {
       why: "ttl cannot be less than 20 s",
       source: expect.stringMatching(/^Patroni 3\.2 and later, patroni\/config\.py/),
     });
-    // 19 to 20 s of the lease, a scan each half second, promoted in 0.1 to 0.3 s.
+    // The lease expires after 19 to 20 s, scans run every half second, and promotion takes 0.1 to 0.3 s.
     expect(Math.abs(timeToRecover.mean.mean - 19.95)).toBeLessThan(0.1);
   });
 
-  it.concurrent("cuts a healthy primary off from its etcd for a while", async () => {
+  it.concurrent("temporarily cuts a healthy primary off from etcd", async () => {
     const cut = ["drill", "--platform", "patroni", "--fault", "dcs-cut", "--for", "14.8s", "--json"];
     const set = (...settings: string[]) => settings.flatMap((setting) => ["--set", setting]);
     const [short, long] = await Promise.all([
@@ -141,7 +141,7 @@ describe("hasim drill", () => {
     expect(ridden).toMatchObject({ unharmed: 1000, settingChanges: [], serviceDown: { max: 0 } });
   });
 
-  it.concurrent("a run says so before its figures", { tags: "deep" }, async () => {
+  it.concurrent("run also warns about changed settings", { tags: "deep" }, async () => {
     const words = [
       "run",
       "--arch",
@@ -162,7 +162,7 @@ describe("hasim drill", () => {
     ).toEqual(["loopWait", "retryTimeout", "ttl"]);
   });
 
-  it.concurrent("models lists the settings of a platform with their sources", async () => {
+  it.concurrent("models lists a platform's settings with their sources", async () => {
     const { stdout } = await hasim(["models", "platforms.etcd", "--json"]);
     const ids = JSON.parse(stdout).map(({ id }: { id: string }) => id);
     const { rules } = JSON.parse(stdout).find(({ id }: { id: string }) => id === "platforms.etcd.election");
@@ -179,8 +179,8 @@ describe("hasim drill", () => {
   });
 });
 
-describe("hasim verify plays drills", () => {
-  it.concurrent.each(["measured", "drills"])("scenarios/%s holds", { tags: "deep" }, async (name) => {
+describe("hasim verify on drills", () => {
+  it.concurrent.each(["measured", "drills"])("passes scenarios/%s", { tags: "deep" }, async (name) => {
     const { code, stdout, stderr } = await hasim(["verify", ...filesIn(name), "--json"]);
     const misses = JSON.parse(stdout).files.flatMap(
       ({ file, checks }: { file: string; checks: { verdict: string }[] }) =>
@@ -190,7 +190,7 @@ describe("hasim verify plays drills", () => {
     expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
   });
 
-  it.concurrent("and misses what is not so", async () => {
+  it.concurrent("fails a wrong expected value", async () => {
     const text =
       "drill: {platform: keepalived, fault: stop, trials: 50}\nexpect: [{figure: timeToRecover.p50, between: [1s, 2s]}]\n";
     const { code, stdout } = await hasim(["verify", "s.yaml"], { "s.yaml": text });
@@ -273,7 +273,7 @@ const wrong: [what: string, words: string[], files: Record<string, string>, says
   ],
 ];
 
-describe("wrong input gets a sentence with a place, exit code 2, and nothing else", () => {
+describe("invalid input gets a one-sentence error with its location, exit code 2 and no other output", () => {
   for (const [what, words, files, says] of wrong) {
     it.concurrent(what, async () => {
       const { code, stdout, stderr, files: left } = await hasim(words, files);

@@ -9,8 +9,8 @@ import { hasim, somewhere } from "./hasim.js";
 
 const entry = fileURLToPath(new URL("../../dist/bin/hasim.js", import.meta.url));
 
-describe("how the program ends", () => {
-  it.concurrent("an interrupt ends a long run at once, by the signal: a shell shows 130", async () => {
+describe("process termination", () => {
+  it.concurrent("SIGINT ends a long run at once, by the signal, so that a shell shows 130", async () => {
     const words = ["run", "--arch", "n+1", "--nodes", "20", "--precision", "0.1%", "--max-events", "100000000"];
     const child = spawn(process.execPath, [entry, ...words], { stdio: "ignore" });
     setTimeout(() => child.kill("SIGINT"), 1000);
@@ -19,7 +19,7 @@ describe("how the program ends", () => {
   });
 
   const words = [["nines"], ["nines", "--json"], ["--help"], ["--version"]];
-  it.skipIf(!existsSync("/dev/full"))("an answer that cannot be written is no success", async () => {
+  it.skipIf(!existsSync("/dev/full"))("exits with 2 if stdout cannot be written", async () => {
     const ends = words.map(async (given) => {
       const full = openSync("/dev/full", "w");
       const child = spawn(process.execPath, [entry, ...given], { stdio: ["ignore", full, "pipe"] });
@@ -46,7 +46,7 @@ describe("the exit code", () => {
     [2, "stdout", ["check", "missing.yaml", "--json"]],
     [2, "stderr", ["run", "missing.yaml"]],
     [0, "stderr", ["export", patroni, "--to", "json"]],
-  ] as const)("stays %i when nobody reads %s: %j", async (expected, closed, words) => {
+  ] as const)("stays %i if nobody reads %s: %j", async (expected, closed, words) => {
     const child = spawn(process.execPath, [entry, ...words], { stdio: ["ignore", "pipe", "pipe"] });
     child[closed].destroy();
     child[closed === "stdout" ? "stderr" : "stdout"].resume();
@@ -57,7 +57,7 @@ describe("the exit code", () => {
     ["schema result > out", /^stdout: the answer cannot be written.*EFBIG/],
     ["run --help > out", /^stdout: the answer cannot be written.*EFBIG/],
     ["export single --to json --out out.json", /^out.json: cannot be written.*EFBIG/],
-  ])("is 2 when a file takes only a part of hasim %s", async (words, message) => {
+  ])("is 2 if only part of the output of hasim %s fits into the file", async (words, message) => {
     const cwd = somewhere();
     const child = spawn("sh", ["-c", `ulimit -f 1; "$0" "$1" ${words}`, process.execPath, entry], { cwd });
     const [[code], stderr] = await Promise.all([once(child, "exit"), text(child.stderr)]);
@@ -67,12 +67,12 @@ describe("the exit code", () => {
   });
 
   it.skipIf(process.platform === "win32")(
-    "is 2 when a history takes only a part of a line, which is removed",
+    "is 2 if only part of a history line fits, and that part is removed",
     async () => {
       const cwd = somewhere();
       const words = ["drill", "s.yaml", "--history", "h.jsonl", "--workers", "1"];
       await hasim(words, { "s.yaml": "drill: {platform: etcd, fault: kill, trials: 2}" }, cwd);
-      // Blank lines leave 10 bytes below the limit of 8 blocks of 512 bytes.
+      // Blank lines pad the file to 10 bytes below the limit of 8 blocks of 512 bytes.
       const before = readFileSync(join(cwd, "h.jsonl"), "utf8").padEnd(8 * 512 - 10, "\n");
       writeFileSync(join(cwd, "h.jsonl"), before);
       const script = 'POSIXLY_CORRECT=1; ulimit -f 8; "$@"';

@@ -6,16 +6,19 @@ import { printableAnswer } from "../../src/input/diagnostics/printable.js";
 import { paintOf } from "../../src/report/format/layout.js";
 import { hasim, somewhere } from "./hasim.js";
 
-/** Clears the screen, names the window, turns the text around, begins a code in one letter, and is no XML. */
+/**
+ * A title that clears the screen, sets the window title, reverses the text, has a one-character escape and is invalid
+ * in XML.
+ */
 const TITLE = "a\u001b[2Jb\u001b]0;c\u0007d\u202ee\u009b31mf\u0000";
 const SHOWN = "a␛[2Jb␛]0;c␇d�e�31mf␀";
-/** All but tabs and ends of lines. */
+/** Matches all control characters except tabs and newlines. */
 const OBEYED = /(?![\t\n])\p{Cc}|[\u202a-\u202e\u2066-\u2069]/u;
 
 const scenario = (text: string) => ({ "s.yaml": `title: ${JSON.stringify(TITLE)}\n${text}\n` });
 
-describe("codes in what people wrote are shown and not obeyed", () => {
-  it.concurrent("in a drill, its pictures and its records", async () => {
+describe("control characters in user input are displayed, not interpreted", () => {
+  it.concurrent("in a drill's text, chart, report and JUnit file", async () => {
     const folder = somewhere();
     const outputs = ["--chart", "d.svg", "--report", "r.html", "--junit", "j.xml"];
     const given = scenario("drill: {platform: etcd, fault: kill, trials: 2, thresholds: [ttr < 1h]}");
@@ -28,20 +31,20 @@ describe("codes in what people wrote are shown and not obeyed", () => {
     }
   });
 
-  it.concurrent("in JSON, which still says what was written", async () => {
+  it.concurrent("in JSON, which still parses to the original text", async () => {
     const { stdout } = await hasim(["solve", "s.yaml", "--json"], scenario("architecture: single"));
     expect(stdout).not.toMatch(OBEYED);
     expect(JSON.parse(stdout).scenario).toBe(TITLE);
   });
 
-  it.concurrent("in complaints", async () => {
+  it.concurrent("in error messages", async () => {
     const { code, stderr } = await hasim(["check", "s.yaml"], scenario(`"a\\e[2Jb": 1`));
     expect(code).toBe(2);
     expect(stderr).toContain("a␛[2Jb");
     expect(stderr).not.toMatch(OBEYED);
   });
 
-  it("but the colours of our own stay", () => {
+  it("but hasim's own color codes are kept", () => {
     const bold = ({ scenario }: { scenario: string }) => paintOf({ colour: true, width: 80 }).bold(scenario);
     expect(told({}, { scenario: "\u001b[31mred" }, JSON.stringify, bold)).toBe("\u001b[1m␛[31mred\u001b[22m");
   });
@@ -56,13 +59,13 @@ it("a title with replacement patterns stays text in a chart", async () => {
   expect(svg.match(/<\/svg>/g)).toHaveLength(1);
 });
 
-describe("an answer", () => {
-  it("of clean texts stays the same one", () => {
+describe("escaping a result", () => {
+  it("returns the same object if there is nothing to escape", () => {
     const answer = { names: ["Zürich", "two\nlines"], worst: Number.POSITIVE_INFINITY };
     expect(printableAnswer(answer)).toBe(answer);
   });
 
-  it("keeps its shape: what was one part is one part, and keys are cleaned too", () => {
+  it("preserves shared references, and escapes keys too", () => {
     const part = { "\u001b": 1, list: new Float64Array(2), none: undefined };
     const { a, b } = printableAnswer({ a: part, b: [part] });
     expect(a).toEqual({ "␛": 1, list: new Float64Array(2), none: undefined });

@@ -10,13 +10,13 @@ const root = fileURLToPath(new URL("../../", import.meta.url));
 const start = (file: string) =>
   promisify(execFile)(process.execPath, [file, "--version"]).catch((error: { code: number }) => error);
 
-// An npx that linked the second one keeps to it.
+// An npx installation that linked the second path keeps using it.
 test.each(["bin/hasim.js", "dist/bin/hasim.js"])("%s is executable after every build", (file) => {
   expect(() => accessSync(join(root, file), constants.X_OK)).not.toThrow();
 });
 
-describe("the command", () => {
-  it("is the built program", async () => {
+describe("the hasim command", () => {
+  it("runs the built program", async () => {
     expect(await start(join(root, "bin/hasim.js"))).toEqual({
       stdout: expect.stringMatching(/^\d+\.\d+\.\d+\n$/),
       stderr: "",
@@ -26,7 +26,7 @@ describe("the command", () => {
   it.each([
     ["installed", [], "Install it once more with them: npm install --ignore-scripts=false"],
     ["a clone", ["src"], "npm install --ignore-scripts && npm run build"],
-  ])("says what to do where its package was not built: %s", async (_, folders, says) => {
+  ])("says what to do if the package was not built: %s", async (_, folders, says) => {
     const folder = somewhere();
     for (const name of folders) mkdirSync(join(folder, name));
     cpSync(join(root, "bin"), join(folder, "bin"), { recursive: true });

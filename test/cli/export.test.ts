@@ -6,7 +6,7 @@ import { hasim } from "./hasim.js";
 const scenario = (name: string) => fileURLToPath(new URL(`../../scenarios/${name}`, import.meta.url));
 
 describe("hasim export", () => {
-  it.concurrent("prints a model, or writes it with its properties beside it", async () => {
+  it.concurrent("prints a PRISM model, or writes it with a properties file", async () => {
     const words = ["export", scenario("reference/L1.yaml"), "--to", "prism"];
     const [printed, written] = await Promise.all([hasim(words), hasim([...words, "--out", "pair.sm"])]);
     expect([printed.code, written.code, written.stdout]).toEqual([0, 0, ""]);
@@ -14,14 +14,14 @@ describe("hasim export", () => {
     expect(written.files).toEqual(["pair.props", "pair.sm"]);
   });
 
-  it.concurrent("says what cannot be written readably and what to do instead, and writes nothing", async () => {
+  it.concurrent("explains why a model cannot be exported readably, suggests an alternative, and writes nothing", async () => {
     const words = ["export", scenario("old-and-new-servers.yaml"), "--to", "prism", "--out", "x.sm"];
     const { code, stderr, files } = await hasim(words);
     expect([code, files]).toEqual([2, []]);
     expect(stderr).toMatch(/2 classes.*--to prism-explicit --out/s);
   });
 
-  it.concurrent("lists the states of any design, all files or none", async () => {
+  it.concurrent("exports the explicit state space of any design, writing all files or none", async () => {
     const words = ["export", scenario("backup-and-restore-nightly-report.yaml"), "--to", "prism-explicit"];
     const [all, blocked, nameless] = await Promise.all([
       hasim([...words, "--out", "n"]),
@@ -33,7 +33,7 @@ describe("hasim export", () => {
     expect(nameless.stderr).toContain("--out");
   });
 
-  it.concurrent("prints the scenario as it is understood", async () => {
+  it.concurrent("prints the resolved scenario as JSON", async () => {
     const { stdout } = await hasim(["export", scenario("reference/L4.yaml"), "--to", "json"]);
     const { understood, spec } = JSON.parse(stdout);
     expect(understood).toBe("1 active + 1 standby");
@@ -41,7 +41,7 @@ describe("hasim export", () => {
     expect(spec.takeover).toEqual({ ...takeover, waitsForPerson: true });
   });
 
-  it.concurrent("its help and the page on PRISM show how to check a figure", async () => {
+  it.concurrent("shows in its help and in the PRISM docs how to check a metric", async () => {
     const { stdout } = await hasim(["export", "--help"]);
     const page = readFileSync(scenario("../docs/prism.md"), "utf8");
     for (const text of [stdout, page]) {

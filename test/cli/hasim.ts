@@ -8,26 +8,26 @@ import { main } from "../../src/cli/main.js";
 
 const entry = fileURLToPath(new URL("../../dist/bin/hasim.js", import.meta.url));
 
-/** What a run of the program left behind. */
+/** The outcome of running the command line. */
 interface Outcome {
   readonly code: number;
   readonly stdout: string;
   readonly stderr: string;
-  /** Files in its folder afterwards. */
+  /** The files in its folder afterward. */
   readonly files: readonly string[];
 }
 
-/** A new folder. */
+/** Creates a new temporary folder. */
 export const somewhere = (): string => mkdtempSync(join(tmpdir(), "hasim-test-"));
 
 type Run = (words: readonly string[], files?: Readonly<Record<string, string>>, folder?: string) => Promise<Outcome>;
 
-/** Only one at a time can have the folder and the streams of this process. */
+/** Serializes the runs, because each takes over this process's working directory and streams. */
 let last: Promise<unknown> = Promise.resolve();
 
 /**
- * What the command line does in a folder, its own unless told, that holds the given files. It does so within the test: a process
- * for each would take longer to start than most take to answer.
+ * Runs the command line in a folder (by default a new one) that contains `files`. It runs inside the test process,
+ * because starting a process takes longer than most commands do.
  */
 export const hasim: Run = (words, files = {}, folder = somewhere()) => {
   const mine = last.then(() => within(folder, words, files));
@@ -63,7 +63,7 @@ async function within(folder: string, words: readonly string[], files: Readonly<
   }
 }
 
-/** The same by the built program in a process of its own: for what only that can show, as signals, pipes and its start. */
+/** Runs the built command line in its own process, for tests of signals, pipes and startup. */
 export const hasimAlone: Run = (words, files = {}, folder = somewhere()) => {
   write(folder, files);
   const env = { ...process.env, NO_COLOR: "1" };

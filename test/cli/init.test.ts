@@ -3,7 +3,10 @@ import { type Asker, interview } from "../../src/cli/init/interview.js";
 import { check, plan, simulate } from "../../src/index.js";
 import { hasim } from "./hasim.js";
 
-/** Answers by a word of the question; the rest is left empty, or is the first of the choices. */
+/**
+ * Creates a prompter that answers questions containing a given phrase. Other questions get an empty answer or the first
+ * choice.
+ */
 function person(answers: Readonly<Record<string, string>>) {
   const complaints: string[] = [];
   const answerTo = (question: string) => Object.entries(answers).find(([word]) => question.includes(word))?.[1];
@@ -20,8 +23,8 @@ function person(answers: Readonly<Record<string, string>>) {
   return { asker, complaints };
 }
 
-describe("a scenario is asked for step by step", () => {
-  it("what is answered stands in the file, each with what it means, and is planned for", { tags: "deep" }, async () => {
+describe("the interview for a scenario", () => {
+  it("writes each answer with a comment, and the result can be planned", { tags: "deep" }, async () => {
     const { asker, complaints } = person({ "how soon": "48h", "outage cost": "$20/h" });
     const { aim, text } = await interview(asker);
     expect([aim, complaints, check(text)]).toEqual(["plan", [], []]);
@@ -29,7 +32,7 @@ describe("a scenario is asked for step by step", () => {
     expect(plan(text, { "needs.constraints.maxNodes": "2" }).recommendation?.strategy).toBe("dr");
   });
 
-  it("where it may stand is asked only where that matters, and what it may run on", async () => {
+  it("asks about sites only if relevant, and asks for the platform", async () => {
     const { asker, complaints } = person({
       "how soon": "1min",
       "how many sites": "2",
@@ -45,12 +48,12 @@ describe("a scenario is asked for step by step", () => {
     expect((await interview(person({ "how many sites": "1" }).asker)).text).not.toMatch(/third|cloud|platforms/);
   });
 
-  it("nothing at all is an answer too", async () => {
+  it("produces a valid scenario if every question is skipped", async () => {
     const { text } = await interview(person({}).asker);
     expect(check(text)).toEqual([]);
   });
 
-  it("a design is asked for, written and simulated", async () => {
+  it("produces a design that can be simulated", async () => {
     const { asker } = person({ "want to know": "run", design: "n+1", servers: "6", "how soon": "2min" });
     const { aim, text } = await interview(asker);
     expect(aim).toBe("run");
@@ -61,7 +64,7 @@ describe("a scenario is asked for step by step", () => {
     });
   });
 
-  it("writes the environment, and what an RTO covers in it", async () => {
+  it("writes the environment, and which outages the RTO covers", async () => {
     const answer = async (answers: Record<string, string>) => (await interview(person(answers).asker)).text;
     expect(await answer({ "Where does": "server-room" })).toMatch(/^environment: server-room #/m);
     const design = { "want to know": "run", "how soon": "2min" };
@@ -69,7 +72,7 @@ describe("a scenario is asked for step by step", () => {
     expect(await answer({ ...design, "Where does": "none" })).not.toContain("covers");
   });
 
-  it("a wrong answer is explained where it is given, and by the question it belongs to", async () => {
+  it("explains an invalid answer at the question it belongs to", async () => {
     const { asker, complaints } = person({ "how soon": "2 parsec", busiest: "4000/s", "one server carry": "" });
     const { text } = await interview(asker);
     expect(complaints).toHaveLength(2);
@@ -78,7 +81,7 @@ describe("a scenario is asked for step by step", () => {
     expect(check(text)).toEqual([]);
   });
 
-  it("a design that cannot be is refused while it is asked for", async () => {
+  it("rejects an impossible design during the interview", async () => {
     const { asker, complaints } = person({ "want to know": "run", design: "active-passive", servers: "1" });
     await interview(asker);
     expect(complaints).toHaveLength(1);
@@ -86,14 +89,14 @@ describe("a scenario is asked for step by step", () => {
 });
 
 describe("hasim init", () => {
-  it("says how to do without a terminal, and writes nothing", async () => {
+  it("suggests an alternative if there is no terminal, and writes nothing", async () => {
     const { code, stderr, stdout, files } = await hasim(["init"]);
     expect([code, stdout, files]).toEqual([2, "", []]);
     expect(stderr).toContain("hasim plan --rto");
     expect(stderr.trim().split("\n")).toHaveLength(1);
   });
 
-  it("never writes over a file that is there", async () => {
+  it("never overwrites an existing file", async () => {
     const { code, stderr } = await hasim(["init", "mine.yaml"], { "mine.yaml": "architecture: n+1" });
     expect(code).toBe(2);
     expect(stderr).toContain("there already");

@@ -10,7 +10,7 @@ import { hasim, somewhere } from "./hasim.js";
 
 const root = join(import.meta.dirname, "../..");
 
-describe("hasim mcp, asked by the protocol's own client", () => {
+describe("hasim mcp, called by the official MCP client", () => {
   const cwd = somewhere();
   const client = new Client({ name: "test", version: "1" });
   const call = (name, given) => client.callTool({ name, arguments: given }, { timeout: 110_000 });
@@ -21,7 +21,7 @@ describe("hasim mcp, asked by the protocol's own client", () => {
   );
   afterAll(() => client.close());
 
-  it("has six tools with typed answers", async () => {
+  it("has six tools with output schemas", async () => {
     const { tools } = await client.listTools();
     expect(tools.filter(({ outputSchema }) => outputSchema).map(({ name }) => name)).toEqual([
       "run",
@@ -33,7 +33,7 @@ describe("hasim mcp, asked by the protocol's own client", () => {
     ]);
   });
 
-  it("says what the command says", async () => {
+  it("returns the same output as the command", async () => {
     const { content, structuredContent } = await call("drill", {
       platform: "etcd",
       fault: "kill",
@@ -46,13 +46,13 @@ describe("hasim mcp, asked by the protocol's own client", () => {
     expect(JSON.parse(content[1].text)).toEqual(structuredContent);
   });
 
-  it("names a text after its argument, and quotes no password in it", async () => {
+  it("names a text input after its argument, and does not quote a password in it", async () => {
     const { content } = await call("check", { text: "DB_PASSWORD=hunter2" });
     expect(content[0].text).toMatch(/^<text>: is no scenario/);
     expect(content[0].text).not.toContain("hunter2");
   });
 
-  it("cuts a long result, and says what is missing", async () => {
+  it("truncates a long result and says what is missing", async () => {
     const deployment = (i) =>
       `apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: app-${i}}\nspec: {template: {spec: {containers: [{image: x}]}}}\n`;
     const answer = await call("check", { text: Array.from({ length: 150 }, (_, i) => deployment(i)).join("---\n") });
@@ -70,7 +70,7 @@ describe("hasim mcp, asked by the protocol's own client", () => {
     ["drill", { files: [join(root, "scenarios/drills/keepalived-crash.yaml")] }, "trials.ttr.p95"],
     ["check", { text: example("patroni.yml") }, "review.findings.0.effect"],
     ["import", { text: example("patroni.yml") }, "scenario"],
-  ])("answers %s briefly", { tags: "deep" }, async ([name, given, path]) => {
+  ])("returns a short result for %s", { tags: "deep" }, async ([name, given, path]) => {
     const answer = await call(name, given);
     expect(answer).toHaveProperty(`structuredContent.${path}`);
     expect(JSON.stringify(answer).length).toBeLessThan(24_000);
@@ -78,7 +78,7 @@ describe("hasim mcp, asked by the protocol's own client", () => {
     expect(JSON.stringify(answer)).not.toContain("hunter2");
   });
 
-  it("tells wrong input as the command does, and writes no file whatever it is given", async () => {
+  it("reports invalid input as the command does, and never writes a file", async () => {
     const named = await call("run", { arch: "single", files: ["--csv=out.csv"] });
     expect(named).toMatchObject({
       isError: true,
@@ -97,7 +97,7 @@ describe("hasim mcp during a long call", () => {
     });
     const client = new Client({ name: "test", version: "1" });
     await client.connect(transport);
-    // The command waits for the end of this named pipe, and a write to it fails once the command is gone.
+    // The command blocks reading this named pipe, and a write to it fails once the command has exited.
     const file = join(somewhere(), "scenario.yaml");
     execFileSync("mkfifo", [file]);
     const values: number[] = [];

@@ -24,7 +24,7 @@ const DRILL = "drill: {platform: etcd, fault: kill, trials: 2}\n";
 const run = ["run", "s.yaml", "--replications", "2"];
 const toJson = (out: string) => ["export", "s.yaml", "--to", "json", "--out", out];
 
-/** A folder with a scenario in it. */
+/** Creates a folder that contains `files`. */
 function folderWith(files: Readonly<Record<string, string>>): string {
   const folder = somewhere();
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
@@ -34,7 +34,7 @@ function folderWith(files: Readonly<Record<string, string>>): string {
 const contents = (folder: string) =>
   Object.fromEntries(readdirSync(folder).map((name) => [name, readFileSync(join(folder, name), "utf8")]));
 
-describe("no file is written over one that the same command reads or writes", () => {
+describe("an output never overwrites a file that the same command reads or writes", () => {
   const wrong: [what: string, words: string[], says: string][] = [
     [
       "the question",
@@ -82,7 +82,7 @@ describe("no file is written over one that the same command reads or writes", ()
     expect(execFileSync("find", [folder, "-ls"], { encoding: "utf8" })).toBe(before);
   });
 
-  it.concurrent("what is printed into a file is not written over either", async () => {
+  it.concurrent("nor the file that stdout is redirected to", async () => {
     const folder = folderWith({ "s.yaml": PAIR });
     const shell = `"${process.execPath}" "${entry}" export s.yaml --to json --out all.json > all.json`;
     const failure = await promisify(execFile)("sh", ["-c", shell], { cwd: folder }).catch((error) => error);
@@ -90,14 +90,14 @@ describe("no file is written over one that the same command reads or writes", ()
   });
 });
 
-describe("a history", () => {
+describe("a drill history file", () => {
   const drill = (folder: string, by = hasim) => by(["drill", "d.yaml", "--history", "h.jsonl"], {}, folder);
 
-  it.concurrent("keeps the lines of all drills that end at once, and those before", { tags: "deep" }, async () => {
+  it.concurrent("keeps its earlier lines, and those of all concurrent drills", { tags: "deep" }, async () => {
     const folder = folderWith({ "d.yaml": DRILL });
     await drill(folder);
     const file = join(folder, "h.jsonl");
-    // Its last line without an end, as some editors leave it.
+    // Remove the final newline, as some editors do.
     const first = readFileSync(file, "utf8").trimEnd();
     writeFileSync(file, first);
     const ends = await Promise.all(Array.from({ length: 6 }, () => drill(folder, hasimAlone)));
@@ -110,7 +110,7 @@ describe("a history", () => {
     expect(lines.map((line) => JSON.parse(line).passed)).toEqual(lines.map(() => true));
   });
 
-  it.concurrent("with a damaged line keeps that too, and says so", async () => {
+  it.concurrent("keeps a damaged line, with a warning", async () => {
     const folder = folderWith({ "d.yaml": DRILL });
     await drill(folder);
     const file = join(folder, "h.jsonl");
@@ -124,8 +124,8 @@ describe("a history", () => {
   });
 });
 
-describe("a file that is there", () => {
-  it.concurrent("is not written where it is read-only, and that is found before the run", async () => {
+describe("an existing output file", () => {
+  it.concurrent("is rejected before the run if it is read-only", async () => {
     const folder = folderWith({ "s.yaml": PAIR, "a.csv": "mine\n" });
     chmodSync(join(folder, "a.csv"), 0o444);
     const { code, stdout, stderr } = await hasim([...run, "--csv", "a.csv"], {}, folder);
@@ -134,7 +134,7 @@ describe("a file that is there", () => {
     expect(contents(folder)["a.csv"]).toBe("mine\n");
   });
 
-  it.concurrent("keeps its rights, and a link stays a link to it", async () => {
+  it.concurrent("keeps its permissions, and a symbolic link stays a link", async () => {
     const folder = folderWith({ "s.yaml": PAIR, "private.json": "old, and longer than nothing\n" });
     chmodSync(join(folder, "private.json"), 0o600);
     symlinkSync("private.json", join(folder, "link.json"));
@@ -147,7 +147,7 @@ describe("a file that is there", () => {
     expect(lstatSync(join(folder, "dangling.json")).isSymbolicLink()).toBe(true);
   });
 
-  it.concurrent("keeps its other names, and nothing of a longer text before", async () => {
+  it.concurrent("keeps its hard links, and nothing of its longer previous content", async () => {
     const folder = folderWith({ "s.yaml": PAIR, "a.json": "x".repeat(100_000) });
     linkSync(join(folder, "a.json"), join(folder, "twin.json"));
     await hasim(toJson("a.json"), {}, folder);
@@ -157,8 +157,8 @@ describe("a file that is there", () => {
   });
 });
 
-describe.skipIf(!existsSync("/dev/full"))("what is no file", () => {
-  it.concurrent("takes what is written to it", async () => {
+describe.skipIf(!existsSync("/dev/full"))("an output that is a device or a pipe", () => {
+  it.concurrent("receives the output", async () => {
     const folder = folderWith({ "s.yaml": PAIR });
     const printed = await hasim(toJson("/dev/stdout"), {}, folder);
     expect(JSON.parse(printed.stdout)).toMatchObject({ architecture: "active-passive" });
@@ -169,7 +169,7 @@ describe.skipIf(!existsSync("/dev/full"))("what is no file", () => {
     expect(contents(folder)["got.json"]).toBe(printed.stdout);
   });
 
-  it.concurrent("is full at the end of a run: the answer comes, then the complaint, and the other files", async () => {
+  it.concurrent("is reported after the result if it is full, and the other files are still written", async () => {
     const { code, stdout, stderr, files } = await hasim([...run, "--csv", "/dev/full", "--report", "r.html"], {
       "s.yaml": PAIR,
     });

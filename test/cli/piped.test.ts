@@ -5,12 +5,12 @@ import { expect, it } from "vitest";
 
 const entry = fileURLToPath(new URL("../../dist/bin/hasim.js", import.meta.url));
 
-// Each looks at its scenario more than once, and a pipe gives it once.
+// Each of these commands reads its scenario more than once, but a pipe can be read only once.
 it.concurrent.each([
   ["run - --replications 2 --json", "active-passive"],
   ["compare - /dev/stdin --replications 2 --json", "active-passive"],
   ["drill - --json", "etcd"],
-])("hasim %s reads what is piped in", async (words, says) => {
+])("hasim %s reads a scenario from standard input", async (words, says) => {
   const scenario = words.startsWith("drill") ? "drill: {platform: etcd, fault: kill}" : "architecture: active-passive";
   const shell = `echo '${scenario}' | "${process.execPath}" "${entry}" ${words}`;
   const { stdout, stderr } = await promisify(execFile)("sh", ["-c", shell], { maxBuffer: 1 << 26 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { endProgress, progressLine } from "../../src/cli/terminal/progress.js";
 
-/** A terminal, and a clock that stands where it is put. */
+/** Creates a progress line with a fake terminal and a manual clock. */
 function seated(isTTY: boolean) {
   const written: string[] = [];
   let now = 0;
@@ -14,8 +14,8 @@ function seated(isTTY: boolean) {
   return { at, written, terminal };
 }
 
-describe("progress", () => {
-  it("says nothing in the first second, then writes its line anew five times a second at most", () => {
+describe("the progress line", () => {
+  it("shows nothing in the first second, then refreshes at most five times a second", () => {
     const { at, written } = seated(true);
     for (const [time, done] of [
       [0, 1],
@@ -33,13 +33,13 @@ describe("progress", () => {
       "7 of 18 candidates",
     ]);
   });
-  it("is wiped when the work is done", () => {
+  it("is erased when the work is done", () => {
     const { at, written, terminal } = seated(true);
     at(2000, 1);
     endProgress(terminal);
     expect(written.at(-1)).toBe("\r\u001b[K");
   });
-  it("is silent where nobody watches: in pipes and in CI", () => {
+  it("is silent if stderr is not a terminal, as in pipes and CI", () => {
     const { at, written, terminal } = seated(false);
     at(10_000, 1);
     endProgress(terminal);

@@ -7,7 +7,7 @@ const readme = readFileSync(new URL("../../README.md", import.meta.url), "utf8")
 
 const decision = fileURLToPath(new URL("../../scenarios/decisions/rebuild-script.yaml", import.meta.url));
 
-/** What stands in the first block of plain text after a command. */
+/** Returns the first plain code block that follows `command` in the README. */
 function shown(command: string): string {
   const after = readme.slice(readme.indexOf(command));
   return /\n\n```\n([\s\S]*?)\n```/.exec(after)?.[1] ?? "";

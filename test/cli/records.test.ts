@@ -19,7 +19,7 @@ describe.each([
   ["an experiment", onCluster, 2],
   ["a fault on a platform", onPlatform, 20],
 ])("%s", (_, words, trials) => {
-  it.concurrent("leaves evidence that fits the published schema, and a history that says what changed", async () => {
+  it.concurrent("writes evidence that matches the published schema, and a history that shows what changed", async () => {
     const [evidence, history] = ["evidence.json", "history.jsonl"].map((name) => join(somewhere(), name));
     const first = await hasim([...words, "--evidence", evidence, "--history", history, "--json"]);
     const second = await hasim([...words, "--seed", "2", "--history", history]);
@@ -35,7 +35,7 @@ describe.each([
   });
 });
 
-it("a history that PowerShell has put together is kept on in its own encoding", async () => {
+it("a history file in PowerShell's UTF-16 is appended to in that encoding", async () => {
   const history = join(somewhere(), "history.jsonl");
   await hasim([...onPlatform, "--history", history]);
   writeFileSync(history, Buffer.from(`\uFEFF${readFileSync(history, "utf8")}`, "utf16le"));
@@ -55,7 +55,7 @@ describe("hasim drill --chart", () => {
 });
 
 describe("hasim trace", () => {
-  it.concurrent("tells an experiment: before, what happened, after", async () => {
+  it.concurrent("traces an experiment: the state before, the events and the state after", async () => {
     const { code, stdout } = await hasim(["trace", shutdown, "--json"]);
     const { before, story, after, outage, replication } = JSON.parse(stdout);
     expect({ code, outage, replication }).toEqual({ code: 0, outage: null, replication: 1 });
@@ -63,7 +63,7 @@ describe("hasim trace", () => {
     expect(story.map(({ what }: { what: string }) => what)).toContain("fault");
   });
 
-  it.concurrent("tells an outage of a run, one of its own failure mode if so asked", async () => {
+  it.concurrent("traces a chosen outage of a run", async () => {
     const { code, stdout } = await hasim(["trace", "--arch", "n+1", "--nodes", "6", "--outage", "2"]);
     expect(code).toBe(0);
     expect(stdout).toContain("is down");
@@ -107,7 +107,7 @@ const wrong: [what: string, words: string[], files: Record<string, string>, says
   ],
 ];
 
-describe("wrong input leaves every file as it was", () => {
+describe("invalid input leaves every file unchanged", () => {
   it.concurrent.each(wrong)("%s", async (_, words, files, says) => {
     const { code, stdout, stderr, files: left } = await hasim(words, files);
     expect(stderr).toMatch(says);

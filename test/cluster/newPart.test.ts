@@ -21,7 +21,7 @@ const feed = { life: 400 * HOUR, repair: 20 * HOUR, reboot: 2 * HOUR };
 
 const never = exponential({ mean: Number.POSITIVE_INFINITY });
 
-/** One server that never fails by itself: all its downtime comes from its feeds. */
+/** One server that never fails by itself, so all its downtime comes from its power feeds. */
 const server: Plant = {
   classes: [
     {
@@ -49,7 +49,7 @@ const server: Plant = {
   survivorsFailWhileDown: true,
 };
 
-/** The whole change: one line. */
+/** Adding the mechanism takes only this list entry. */
 const parts = [
   ...PARTS,
   powerFeed({
@@ -61,13 +61,14 @@ const parts = [
 ];
 
 /**
- * By hand: with a = 1/life, m = 1/repair, g = 1/reboot the feeds are an M/M/2 pair on their own, dark a share d = (a/(a+m))².
- * A server that is off boots at rate g, whatever the feeds do meanwhile (its fault is repaired in place), and is struck again only
- * when it works. States (feeds down, server up or off): u0 u1 u2 o0 o1 o2; u2 comes from o2 alone.
+ * Solves the model by hand. With a = 1/life, m = 1/repair and g = 1/reboot, the feeds form an independent M/M/2 pair,
+ * both down for a fraction d = (a/(a+m))². A server that is off boots at rate g, whatever the feeds do meanwhile (its
+ * fault is repaired in place), and can fail again only once it works. The states (server up or off, feeds down) are u0
+ * u1 u2 o0 o1 o2; u2 is reached only from o2.
  */
 function byHand() {
   const [a, m, g] = [1 / feed.life, 1 / feed.repair, 1 / feed.reboot];
-  // Balance of u0 u1 u2 o0 o1 o2, solved by elimination: rows are flow out minus flow in.
+  // The generator matrix over u0 u1 u2 o0 o1 o2, whose balance equations are solved by elimination.
   const q = [
     [-2 * a, 2 * a, 0, 0, 0, 0],
     [m, -(m + a), 0, 0, 0, a],
@@ -80,7 +81,10 @@ function byHand() {
   return { off: pi[3] + pi[4] + pi[5], dark: pi[2] + pi[5], darkInClosedForm: (a / (a + m)) ** 2 };
 }
 
-/** The distribution that a generator leaves as it is: Gauss-Jordan with the last equation replaced by the sum. */
+/**
+ * Returns the stationary distribution of a generator, by Gauss-Jordan elimination with the last equation replaced by
+ * the normalization.
+ */
 function stationary(q: readonly (readonly number[])[]): number[] {
   const n = q.length;
   const rows = Array.from({ length: n }, (_, j) => [
@@ -101,11 +105,11 @@ function stationary(q: readonly (readonly number[])[]): number[] {
   return rows.map((row, i) => row[n] / row[i]);
 }
 
-describe("a part added from outside, in one file and one line", () => {
+describe("a mechanism added from outside, in one file and one line", () => {
   const model = clusterModel(server, parts);
   const known = byHand();
 
-  it("is in every reading: the chain agrees with the balance solved by hand", () => {
+  it("is part of the Markov chain, which matches the balance equations solved by hand", () => {
     const chain = enumerate(model);
     const pi = steadyState(chain);
     expect(longRunMean(pi, levelVector(chain, 0)) / known.off).toBeCloseTo(1, 10);
@@ -113,7 +117,7 @@ describe("a part added from outside, in one file and one line", () => {
     expect(known.dark / known.darkInClosedForm).toBeCloseTo(1, 12);
   });
 
-  it("simulated, it covers the same, and its downtime is charged to it", () => {
+  it("gives the same unavailability in simulation, with the downtime attributed to it", () => {
     const observation: Observation = {
       warmup: 1000 * HOUR,
       horizon: 20 * YEAR,
@@ -130,7 +134,7 @@ describe("a part added from outside, in one file and one line", () => {
     expect(hardware?.mean ?? 0).toBe(0);
   });
 
-  it("its feeds are among the things that can fail, beside the node", () => {
+  it("lists its feeds among the components that can fail, next to the node", () => {
     expect(model.components?.map(({ name, fault, count }) => `${count} ${name}: ${fault}`)).toEqual([
       "1 node: hardware",
       "1 node: power",
@@ -138,7 +142,7 @@ describe("a part added from outside, in one file and one line", () => {
     ]);
   });
 
-  it("one that halts the work has to say what the downtime is due to", () => {
+  it("throws if it halts the work without attributing the downtime", () => {
     const halting: ClusterPart = {
       name: "halting",
       build: () => ({ bind: (bench) => ({ hears: { begin: () => halt(bench, 0) } }) }),
@@ -147,7 +151,7 @@ describe("a part added from outside, in one file and one line", () => {
     expect(() => exactFigures(halted, YEAR)).toThrow("does not say what the downtime is due to");
   });
 
-  it("two parts may not own the same thing", () => {
+  it("throws if two mechanisms own the same state", () => {
     expect(() => clusterModel(server, [...parts, parts.at(-1)!])).toThrow('two parts own "feed"');
   });
 });

@@ -5,15 +5,18 @@ import type { Law } from "../../src/kernel/distributions/law.js";
 
 /** Two power feeds of a rack, either of which is enough. */
 export interface PowerFeedSpec {
-  /** The nodes of the rack, by number. */
+  /** The indices of the rack's nodes. */
   readonly rack: readonly number[];
   readonly life: Law;
   readonly repair: Law;
-  /** From a node's power being back, or its loss being declared, to the node working again. */
+  /** The time from power returning, or from the loss being detected, until the node works again. */
   readonly reboot: Law;
 }
 
-/** A part that nobody else knows of: when both feeds are down the nodes of the rack are off, and they boot once one is back. */
+/**
+ * A mechanism that no other code knows about. When both feeds are down the rack's nodes are off, and they boot once one
+ * is back.
+ */
 export const powerFeed = ({ rack, life, repair, reboot }: PowerFeedSpec): ClusterPart => ({
   name: "power",
   faults: () => [

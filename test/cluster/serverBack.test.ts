@@ -3,7 +3,7 @@ import { answered } from "../scenario/answered.js";
 import { longRunMean } from "../solvers/markov/steadyState/plainSolver.js";
 import { solvedLevels } from "../solvers/solvedLevels.js";
 
-/** Rates per hour of a pair whose standby does not fail while it waits. */
+/** Hourly rates for a pair whose standby does not fail while idle. */
 const RATES = { fails: 1 / 200, found: 10, taken: 2, byHand: 1 / 5, mended: 1 / 10 };
 const COVERAGE = 0.7;
 
@@ -18,14 +18,14 @@ crews: unlimited
 ${more}`;
 
 /**
- * What becomes of the work: it is served; lost, and nobody knows; waits for a server; is taken over from one that is lost, by itself or by
- * hand; or is taken up by one that is back, or while that is.
+ * The state of the work: served; lost but undetected; waiting for a server; being taken over from a failed server,
+ * automatically or by hand; or being resumed by a recovered server or while one is back.
  */
 type State = "served" | "lost" | "waits" | "taken" | "by hand" | "taken up";
-/** The server that does not hold it. */
+/** The state of the server that does not hold the work. */
 type Other = "up" | "broken";
 
-/** Where each state leads, written by hand. */
+/** Returns the transitions from a state, written by hand. */
 function ways(state: State, other: Other): [State, Other, number][] {
   const { fails, found, taken, byHand, mended } = RATES;
   const back = (next: State): [State, Other, number][] => (other === "broken" ? [[next, "up", mended]] : []);
@@ -50,7 +50,7 @@ function ways(state: State, other: Other): [State, Other, number][] {
   }
 }
 
-/** Share of the time in which the work is not served. */
+/** Returns the fraction of time in which the work is not served. */
 function unserved(): number {
   const known = ["served up"];
   const edges: { from: number; to: number; rate: number }[] = [];
@@ -66,16 +66,16 @@ function unserved(): number {
   return longRunMean({ states: known.length, edges }, down);
 }
 
-describe("a takeover that failed", () => {
-  it("is over when the server that had the work is back, as a chain written by hand has it", () => {
+describe("a failed takeover", () => {
+  it("ends when the original server returns, matching a hand-written Markov chain", () => {
     expect(solvedLevels(pair()).down! / unserved()).toBeCloseTo(1, 9);
   });
 
-  it("waits for a person where nothing takes the server back", () => {
+  it("waits for an operator if the returning server may not take the work", () => {
     expect(solvedLevels(pair("takeoverFailed: waits for a person\n")).down!).toBeGreaterThan(1.05 * unserved());
   });
 
-  it("is one that was refused because the copy lags behind, too", () => {
+  it("also ends with the server's return when it was refused because of replication lag", () => {
     const { outageDuration } = answered(
       `architecture: active-passive
 nodes: 2

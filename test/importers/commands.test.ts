@@ -14,13 +14,13 @@ const files = { p: patroni, sound, zoo, onZoo };
 const json = async (...words) => JSON.parse((await hasim([...words, "--json"], files)).stdout);
 const QUICK = ["--replications", "20", "--method", "crude"];
 
-describe("commands take a cluster's own files", () => {
-  it("says first what was understood, whatever the file is called", async () => {
+describe("commands accept a cluster's config files", () => {
+  it("first prints what was recognized, whatever the file name", async () => {
     const { stdout, code } = await hasim(["drill", "p"], files);
     expect([code, stdout.split("\n")[0]]).toEqual([0, "p: Patroni on etcd, ttl 25 s, asynchronous, 2 nodes"]);
   });
 
-  it("drills as the same settings do by flags, which win over the file", async () => {
+  it("drills as with the equivalent flags, which override the file", async () => {
     const typed = await json(
       "drill",
       "patroni",
@@ -36,25 +36,25 @@ describe("commands take a cluster's own files", () => {
     expect((await json("drill", "p", "--set", "loopWait=2s")).trials).toEqual(typed.trials);
   });
 
-  it("answers as the scenario does that import writes", { tags: "deep" }, async () => {
+  it("gives the same result as the scenario that import writes", { tags: "deep" }, async () => {
     const folder = somewhere();
     await hasim(["import", "p", "--out", "s.yaml"], files, folder);
     const { stdout } = await hasim(["run", "s.yaml", ...QUICK, "--json"], {}, folder);
     expect(await json("run", "p", "--environment", "datacenter", ...QUICK)).toEqual(JSON.parse(stdout));
   });
 
-  it("puts the store's own file in the place of its addresses", async () => {
+  it("replaces the DCS stub with the DCS's own file", async () => {
     const { scenario, leftOut } = await json("import", "onZoo", "zoo");
     expect(scenario).toMatch(/dependsOn:\s+- zookeeper/);
     expect(leftOut).toMatchObject([{ text: expect.stringContaining("each outage of ZooKeeper counts in full") }]);
     expect((await json("drill", "onZoo", "zoo", "--service", "ZooKeeper")).platform).toBe("zookeeper");
   });
 
-  it("leaves the settings behind on another platform", async () => {
+  it("drops the file's settings when another platform is chosen", async () => {
     expect((await json("run", "p", "--platform", "repmgr", ...QUICK)).understood).toContain("standby");
   });
 
-  it("plans a second zone for what stands in one", { tags: "deep" }, async () => {
+  it("plans a second zone for a single-zone database", { tags: "deep" }, async () => {
     const values = { engine: "postgres", multi_az: false, availability_zone: "eu-west-1a" };
     const resources = [{ address: "aws_db_instance.db", mode: "managed", type: "aws_db_instance", name: "db", values }];
     const tf = JSON.stringify({
@@ -67,7 +67,7 @@ describe("commands take a cluster's own files", () => {
     );
   });
 
-  it("keeps no password in a report or in evidence", async () => {
+  it("writes no password to a report or evidence file", async () => {
     const folder = somewhere();
     await hasim(["drill", "p", "--evidence", "e.json", "--report", "r.html"], files, folder);
     for (const name of ["e.json", "r.html"]) {
@@ -77,14 +77,14 @@ describe("commands take a cluster's own files", () => {
     }
   });
 
-  it("quotes nothing of a file that it does not know", async () => {
+  it("quotes nothing from an unrecognized file", async () => {
     const { code, stdout } = await hasim(["check", "x", "--json"], { x: "user: me\npassword: hunter2\nport: 1\n" });
     expect(code).toBe(2);
     expect(stdout).toContain("no file of a kind that hasim reads");
     expect(stdout).not.toContain("hunter2");
   });
 
-  it("quotes no password of a file that looks like a scenario", async () => {
+  it("quotes no password from a file that looks like a scenario", async () => {
     const { code, stdout } = await hasim(["check", "x", "--json"], {
       x: "architecture: replication\nauth: {password: hunter2}\n",
     });
@@ -113,7 +113,7 @@ describe("commands take a cluster's own files", () => {
     ],
     [["verify", "p"], "expects no figures"],
     [["check", "p", "--rto", "soon"], "--rto"],
-  ])("refuses %s", async (words, message) => {
+  ])("rejects %s", async (words, message) => {
     const { code, stderr } = await hasim(words, { ...files, "p.yml": patroni });
     expect([code, stderr]).toEqual([2, expect.stringContaining(message)]);
   });
@@ -137,11 +137,11 @@ describe("the environment of an imported scenario", () => {
     ["a zone of one's own", node("topology.kubernetes.io/zone: basement"), "datacenter # assumed"],
     ["a comment", `# was on ip-10-0-0-2.ec2.internal\n${zoo}`, "datacenter # assumed"],
     ["backups in an object store", `${zoo}backup=b.s3.eu-west-1.amazonaws.com\n`, "datacenter # assumed"],
-  ])("follows from %s", (_, text, expected) => {
+  ])("is inferred from %s", (_, text, expected) => {
     expect(findLine(text)).toContain(`environment: ${expected}`);
   });
 
-  it("is the one that is asked for", async () => {
+  it("can be overridden", async () => {
     expect(findLine(onEc2, "server-room")).toContain("environment: server-room #");
     const { stdout } = await hasim(["import", "zoo", "--environment", "none", "--out", "s.yaml"], files);
     expect(stdout).toContain("environment: none (as requested)");
@@ -149,19 +149,19 @@ describe("the environment of an imported scenario", () => {
     expect(() => findLine(zoo, "moon" as never)).toThrow('"moon" is not one of cloud, datacenter');
   });
 
-  it("covers the loss of a region, which is otherwise listed as left out", () => {
+  it("covers the loss of a region, which is otherwise listed as not modeled", () => {
     expect(importFiles({ plan }).scenario).not.toContain("whole region");
     expect(importFiles({ plan }, { environment: "none" }).scenario).toContain("whole region");
   });
 
-  it("is not part of the model when a command takes the files directly", async () => {
+  it("is not part of the model when a command reads the files directly", async () => {
     const { stdout } = await hasim(["run", "n", ...QUICK, "--json"], { n: node("") });
     expect(JSON.parse(stdout).forecast).toMatchObject({ environment: "datacenter", isModeled: false });
   });
 });
 
 describe("findings", () => {
-  it("end with 1, stand in SARIF at their lines, and are told when they move", async () => {
+  it("set exit code 1, appear in SARIF with their lines, and are reported by --diff", async () => {
     const folder = somewhere();
     expect((await hasim(["check", "p", "--save", "kept.json"], { p: sound }, folder)).code).toBe(0);
     const same = await hasim(["check", "p", "--diff", "kept.json"], { p: `# one line down\n${sound}` }, folder);
@@ -178,15 +178,15 @@ describe("findings", () => {
     expect((await hasim(["check", "p", "--fail-on", "error"], {}, folder)).code).toBe(0);
   });
 
-  it("name a time-out that keeps the RTO once it is written", () => {
+  it("suggest a timeout that meets the RTO once applied", () => {
     const [late] = reviewFiles({ p: sound.replace("ttl: 30", "ttl: 120") }, "60s").findings;
     expect(late).toMatchObject({ code: "failover-exceeds-rto", line: 11, change: "set ttl to 45" });
-    // The key runs out 75 s sooner, and nothing else changes.
+    // The leader key expires 75 s sooner, and nothing else changes.
     expect(late.effect.now.mean - late.effect.mended.mean).toBeCloseTo(75, 0);
     expect(reviewFiles({ p: sound.replace("ttl: 30", "ttl: 45") }, "60s").findings).toEqual([]);
   });
 
-  it("know that a paused cluster keeps no RTO, which a drill is told too", async () => {
+  it("report that a paused cluster misses any RTO, also in a drill", async () => {
     const paused = { p: sound.replace("ttl: 30", "pause: true") };
     expect(reviewFiles(paused, "10min").findings.map(({ code }) => code)).toEqual([
       "no-automatic-failover",
@@ -195,7 +195,9 @@ describe("findings", () => {
     expect((await hasim(["drill", "p"], paused)).stdout).toContain("error at p:11: the cluster is paused");
   });
 
-  it("that several services share are told once, and of each that is asked about alone", { tags: "deep" }, async () => {
+  it("shared by several services are reported once, and again for a service queried alone", {
+    tags: "deep",
+  }, async () => {
     const deployment = (name) =>
       `apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: ${name}}\nspec: {template: {spec: {containers: [{image: x, ports: [{containerPort: 80}]}]}}}\n`;
     const k = ["a", "b"].map(deployment).join("---\n");
@@ -207,7 +209,7 @@ describe("findings", () => {
     expect(await unprobed("--service", "b")).toMatchObject([{ service: "b" }]);
   });
 
-  it("are refused to a program as to a person", () => {
+  it("the API throws the same errors as the command line reports", () => {
     expect(() => importFiles({})).toThrow(ScenarioError);
     expect(() => importFiles({ p: patroni.replace("25", "soon") })).toThrow("p:11:1 ttl");
   });

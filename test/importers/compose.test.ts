@@ -18,20 +18,20 @@ describe("Compose and stack files", () => {
     expect(codes).toEqual(["one-host", "no-restart"]);
   });
 
-  it("lets a swarm restart and move what has no volume", () => {
+  it("a swarm restarts and moves containers that have no volume", () => {
     const { values, codes } = read(file, SWARM);
     expect(values).toMatchObject({ nodes: 3, "pods.count": 2 });
     expect(codes).toEqual(["volume-stays-behind", "single-replica"]);
   });
 
-  it("follows extends, and survives circles", () => {
+  it("follows extends and tolerates cycles", () => {
     const { codes } = read(
       override("a: {image: x, restart: always, extends: b, depends_on: [b]}, b: {extends: a, depends_on: [a]}"),
     );
     expect(codes).toEqual(["one-host"]);
   });
 
-  it("tells what no restart costs: 4 crashes a year of 90 min each", { tags: "deep" }, () => {
+  it("quantifies a missing restart policy: 4 crashes a year of 90 min each", { tags: "deep" }, () => {
     const { now, mended } = read(override("a: {image: x}"))
       .reviewed()
       .findings.find(({ code }) => code === "no-restart")!.effect!;
@@ -49,7 +49,7 @@ describe("Compose and stack files", () => {
     expect(read(file, override(more)).codes).toContain(code);
   });
 
-  it("leaves out what does not keep running", () => {
+  it("omits containers that do not keep running", () => {
     expect(read(file, override("debug: {image: x, profiles: [dev]}, off: {image: x, scale: 0}")).services).toHaveLength(
       3,
     );
@@ -59,7 +59,7 @@ describe("Compose and stack files", () => {
     [file.replace(":-2", ""), "replicas: is a placeholder"],
     [SWARM, "give the file that it adds to"],
     ["services:\n  - postgres\ntest:\n  image: node\n", "no file of a kind"],
-  ])("refuses with the reason (%#)", (text, message) => {
+  ])("rejects invalid input with the reason (%#)", (text, message) => {
     expect(refusal(text)).toContain(message);
   });
 

@@ -10,7 +10,7 @@ const device = (host: string) => `device {\nmodel: net\nvotes: 1\nnet {\nhost: $
 describe("corosync.conf", () => {
   lawsOfFormats("corosync.conf", file);
 
-  it("gives each value with its line", () => {
+  it("imports each value with its source line", () => {
     const { values, scenario } = read(file);
     expect(values).toMatchObject({ nodes: 2, "quorum.twoNode": true, "platform.name": "corosync" });
     expect(scenario).toContain("token: 5s # file1:6: token");
@@ -52,14 +52,14 @@ describe("corosync.conf", () => {
     expect(read(text).codes).toEqual(codes);
   });
 
-  it("a device on one of two nodes saves half of the outages for want of quorum", { tags: "deep" }, () => {
+  it("a quorum device on one of two nodes avoids half of the quorum outages", { tags: "deep" }, () => {
     const [none, shared] = [ring(2), ring(2, device("n1"))].map((text) => read(text).reviewed().findings[0].effect);
     expect(shared.now.mean / none.now.mean).toBeGreaterThan(0.35);
     expect(shared.now.mean / none.now.mean).toBeLessThan(0.65);
     expect(shared.mended.mean).toBeLessThan(shared.now.mean / 5);
   });
 
-  it("shortens the token until 2.2 times it keeps the RTO", { tags: "deep" }, () => {
+  it("shortens the token until 2.2 times its value meets the RTO", { tags: "deep" }, () => {
     expect(read(file).reviewed(5).findings[0].change).toBe("set token to 2000");
   });
 
@@ -67,7 +67,7 @@ describe("corosync.conf", () => {
     [file.replace("5000", "5s"), '"5s" is not a number of milliseconds'],
     [file.slice(0, -2), "file1:24:1: this section has no }"],
     [`${file}}`, "closes no section"],
-  ])("refuses with the cause (%#)", (text, message) => {
+  ])("rejects invalid input with the reason (%#)", (text, message) => {
     expect(refusal(text)).toContain(message);
   });
 

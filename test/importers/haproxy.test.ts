@@ -9,14 +9,14 @@ const backend = (...texts: string[]) => read(...texts).services[1].values;
 describe("haproxy.cfg", () => {
   lawsOfFormats("haproxy.cfg", file);
 
-  it("is one system with keepalived's files and Patroni's, in any order", () => {
+  it("merges with keepalived and Patroni files in any order", () => {
     const three = `${file}server db3 192.0.2.13:5432 check port 8008\n`;
     const files = [three, example("keepalived-a.conf"), example("keepalived-b.conf"), patroni];
     for (const { services, scenario, codes } of [read(...files), read(...files.toReversed())]) {
       expect(services.map(({ name }) => name).sort()).toEqual(["keepalived", "orders"]);
       expect(scenario).toMatch(/dependsOn:\s+- orders/);
       expect(codes).not.toContain("single-balancer");
-      // Three checks of 2 s without an answer and two pauses, after up to 2 s until the first.
+      // Three unanswered checks of 2 s and two pauses, after up to 2 s until the first check.
       expect(services.find(({ name }) => name === "orders").values).toMatchObject({
         nodes: 3,
         "platform.settings.ttl": "25s",
@@ -27,7 +27,7 @@ describe("haproxy.cfg", () => {
     }
   });
 
-  it("keeps what it found when Patroni's file takes the backend's place", () => {
+  it("keeps its findings when Patroni's file replaces the backend", () => {
     expect(read(file.replace(/on-marked.*/, ""), patroni).codes).toContain("sessions-not-cut");
     expect(read(file.replace(/check port.*/g, ""), patroni).codes).toContain("no-health-check");
   });
@@ -68,20 +68,20 @@ describe("haproxy.cfg", () => {
     expect(read(text).codes.filter((one) => one !== "single-balancer")).toEqual([code]);
   });
 
-  it("two servers without check fail their users twice as long as one node does", { tags: "deep" }, () => {
+  it("two unchecked servers have twice the downtime of one node", { tags: "deep" }, () => {
     const { findings, services } = read(web("", "")).reviewed();
     expect(findings[0].effect.now.mean / services[0].downtimePerYear.mean).toBeCloseTo(2, 0);
     expect(findings[0].effect.mended.mean).toBeLessThan(services[0].downtimePerYear.mean / 10);
   });
 
-  it("answers of more backends than a stack holds, and tells a note once", { tags: "deep" }, () => {
+  it("handles more backends than a stack holds, and reports a note once", { tags: "deep" }, () => {
     const many = Array.from({ length: 120 }, (_, i) => `backend b${i}\nserver a a${i} check\nserver b b${i} check\n`);
     const { codes, leftOut } = read(`defaults\nmode http\n${many.join("")}`);
     expect(codes).toEqual(["single-balancer", "check-only-connects"]);
     expect(leftOut[0].text).toContain("after the first 99");
   });
 
-  it("refuses a time that HAProxy refuses, and takes no file of nginx", () => {
+  it("rejects a duration that HAProxy rejects, and does not recognize an nginx file", () => {
     expect(refusal(web("", "check inter 1.5s"))).toContain('file1:3:1 inter: "1.5s" is not a whole number');
     expect(refusal("upstream a {\nserver b:80;\n}\nserver {\nlisten 80;\n}")).toContain("no file of a kind");
   });

@@ -10,13 +10,13 @@ const lvs = (check: string) =>
 describe("keepalived.conf", () => {
   lawsOfFormats("keepalived.conf", first + lvs("TCP_CHECK {\nconnect_timeout 3\n}"));
 
-  it("makes one pair of two files, and two of those for different addresses", () => {
+  it("merges two files into one pair, unless their addresses differ", () => {
     const { services } = read(b.replace("100", "95"), a);
     expect(services).toMatchObject([{ values: { nodes: 2, "platform.settings.backupPriority": 95 }, assumed: [] }]);
     expect(read(a, b.replace("2.10", "2.20")).services).toHaveLength(2);
   });
 
-  it("reads parameters, peers in one line and a brace in the next", () => {
+  it("parses parameters, inline peers and a brace on the next line", () => {
     const text = `$EVERY=3\n${a.replace("advert_int 1", "advert_int $EVERY ! slow\nunicast_peer\n{ 192.0.2.2\n192.0.2.3 }")}`;
     expect(read(text).values).toMatchObject({ nodes: 3, "platform.settings.advert": "3s" });
   });
@@ -48,13 +48,13 @@ describe("keepalived.conf", () => {
     expect(JSON.stringify(found)).not.toContain("hunter2");
   });
 
-  it("takes a real server out after three attempts of 2 s, two pauses of 3 s, and up to 6 s before", () => {
+  it("removes a real server after three 2 s attempts, two 3 s pauses and an initial wait of up to 6 s", () => {
     expect(read(lvs("HTTP_GET {\nconnect_timeout 2\nnb_get_retry 2\n}")).values.detection).toEqual({
       uniform: ["12s", "18s"],
     });
   });
 
-  it("refuses a file that is cut off", () => {
+  it("rejects a truncated file", () => {
     expect(refusal(a.slice(0, -2))).toContain("file1:8:1: this block has no }");
   });
 

@@ -25,7 +25,7 @@ const pod = (name: string, nodeName: string) => ({
   status: { phase: "Running" },
 });
 
-describe("the objects of Kubernetes", () => {
+describe("Kubernetes manifests", () => {
   lawsOfFormats("kubernetes.yml", file);
 
   it("places a workload on the nodes of another file", () => {
@@ -47,7 +47,7 @@ describe("the objects of Kubernetes", () => {
     expect(read(withPod("tolerations: [{key: gpu, operator: Exists}]"), nodes, tainted).values.nodes).toBe(4);
   });
 
-  it("takes the fewest pods that an autoscaler leaves", () => {
+  it("uses an autoscaler's minimum replica count", () => {
     const spec = { scaleTargetRef: { kind: "Deployment", name: "web" }, minReplicas: 4 };
     expect(read(sound, list({ kind: "HorizontalPodAutoscaler", spec })).values["pods.count"]).toBe(4);
   });
@@ -85,12 +85,12 @@ describe("the objects of Kubernetes", () => {
     expect(read(...right).codes).not.toContain(code);
   });
 
-  it("holds the toleration of a lone pod against the RTO, and not that of one of two", { tags: "deep" }, () => {
+  it("checks the toleration against the RTO for a single pod, but not for one of two", { tags: "deep" }, () => {
     const late = (text: string) =>
       read(text)
         .reviewed(180)
         .findings.find(({ code }) => code === "failover-exceeds-rto");
-    // Up to 55 s to be not ready and 40 s to start leave room for 60 s, and in 95 of 100 cases for 90 s at most.
+    // Up to 55 s to become NotReady and 40 s to start leave room for 60 s, and at most 90 s in 95% of cases.
     expect(late(replicas(1))?.change).toMatch(/^set tolerationSeconds .* to [69]0$/);
     expect(late(sound)).toBeUndefined();
   });
@@ -100,7 +100,7 @@ describe("the objects of Kubernetes", () => {
     [file.replace("replicas: 2", "replicas: {{ .Values.replicas }}"), "helm template"],
     ["apiVersion: v1\nkind: ConfigMap\ndata:\n  patroni.yml: |\n    loop_wait: 10\n", "it has ConfigMap"],
     ["apiVersion: postgresql.cnpg.io/v1\nkind: Cluster\nspec: {instances: 3}\n", "operator"],
-  ])("refuses what says too little (%#)", (text, message) => {
+  ])("rejects input with too little information (%#)", (text, message) => {
     expect(refusal(text)).toContain(message);
   });
 

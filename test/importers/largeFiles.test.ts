@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { linesOf, sourceOf } from "../../src/input/source/source.js";
 import { example, read, refusal } from "./read.js";
 
-// At these sizes a reader that takes quadratic time needs many minutes, and a linear one a fraction of a second.
-describe("readers take linear time", () => {
+// At these sizes a quadratic parser needs many minutes, and a linear one a fraction of a second.
+describe("parsers take linear time", () => {
   it("in continued lines", () => {
     const count = 300_000;
     const [line, next] = linesOf(sourceOf("f", `${"option=value \\\n".repeat(count)}end\nnext\n`));

@@ -52,7 +52,7 @@ describe("Pacemaker's configuration", () => {
   for (const [name, text] of Object.entries({ xml: fenced, crm, oldPcs, newPcs })) {
     lawsOfFormats(name, text);
 
-    it(`as ${name} is one cluster with corosync.conf`, () => {
+    it(`as ${name} merges with corosync.conf into one cluster`, () => {
       const { services, values, codes } = read(text, ring);
       expect(services).toHaveLength(1);
       expect(codes).toEqual([]);
@@ -66,23 +66,23 @@ describe("Pacemaker's configuration", () => {
     });
   }
 
-  it("finds two_node without fencing at its line, also below a prompt", () => {
+  it("reports two_node without fencing at its line, even after a shell prompt", () => {
     expect(read(ring, `# cibadmin -Q\n<?xml version="1.0"?>\n${xml}# `).findings).toMatchObject([
       { code: "two-node-without-fencing", at: { file: "file2", line: 9 } },
     ]);
   });
 
-  it("takes the quorum device that pcs prints", () => {
+  it("imports the quorum device from pcs output", () => {
     const quorum = "Quorum:\n  Device:\n    votes: 1\n    Model: net\n      algorithm: lms\n      host: third\n";
     expect(read(newPcs + quorum).values["quorum.device"]).toBe("lms");
   });
 
-  it("puts parts together, and keeps other clusters apart", () => {
+  it("merges fragments and keeps different clusters separate", () => {
     expect(read(crm, "property stonith-enabled=false").codes).toEqual(["two-node-without-fencing"]);
     expect(read(ring, crm.replaceAll("nfs", "web").replace("files", "web")).services).toHaveLength(2);
   });
 
-  it.each(["120", "2min", "120000ms", "PT1M60S"])("reads the interval %s", (interval) => {
+  it.each(["120", "2min", "120000ms", "PT1M60S"])("parses the interval %s", (interval) => {
     expect(read(crm.replace("20s", interval)).values).toEqual(read(crm.replace("20s", "120s")).values);
   });
 
@@ -105,7 +105,7 @@ describe("Pacemaker's configuration", () => {
     expect(read(...files).codes).toEqual([code]);
   });
 
-  it("refuses XML that is cut off", () => {
+  it("rejects truncated XML", () => {
     expect(refusal(xml.replace("</cib>", ""))).toContain("is it cut off?");
   });
 

@@ -7,7 +7,7 @@ const withDcs = (line: string) => file.replace("    ttl: 25", `    ${line}`);
 describe("Patroni's files", () => {
   lawsOfFormats("patroni.yml", file);
 
-  it("gives each value with its line", () => {
+  it("imports each value with its source line", () => {
     const { values, scenario } = read(file);
     expect(values).toMatchObject({ architecture: "active-passive", nodes: 2, "replication.mode": "async" });
     expect(scenario).toContain("ttl: 25s # file1:11: ttl");
@@ -23,7 +23,7 @@ describe("Patroni's files", () => {
     );
   });
 
-  it("takes what show-config prints over what the cluster began with", () => {
+  it("prefers show-config output to the bootstrap settings", () => {
     const { values, services } = read(file, "loop_wait: 5\nttl: 60\nsynchronous_mode: quorum\n");
     expect(services).toHaveLength(1);
     expect(values).toMatchObject({ "platform.settings.ttl": "60s", "replication.mode": "sync" });
@@ -33,7 +33,7 @@ describe("Patroni's files", () => {
     expect(read('{"ttl": 45, "loop_wait": 5}').values["platform.settings.ttl"]).toBe("45s");
   });
 
-  it("makes one cluster of the files of its nodes, and finds where they disagree", () => {
+  it("merges the files of several nodes into one cluster and reports conflicts", () => {
     const { services, findings } = read(file, file.replace("db1", "db2").replace("ttl: 25", "ttl: 30"));
     expect(services).toHaveLength(1);
     expect(findings.map(({ text }) => text)).toContain("ttl: 30s here, 25s in file1:11, which is taken");
@@ -50,7 +50,7 @@ describe("Patroni's files", () => {
     expect(read(text).codes).toContain(code);
   });
 
-  it("passes over placeholders that decide nothing", () => {
+  it("ignores placeholders in irrelevant settings", () => {
     expect(read(file.replace("192.0.2.11:8008", "{{ ansible_host }}:8008")).values).toEqual(read(file).values);
   });
 
@@ -59,7 +59,7 @@ describe("Patroni's files", () => {
     ["ttl: ${TTL}", "file1:11:1 ttl: is a placeholder"],
     ["ttl: soon", '"soon" is not a number of seconds'],
     ["{% if fast %}", "file1:11:1: is a template with a loop or a condition"],
-  ])("refuses %s", (line, message) => {
+  ])("rejects %s", (line, message) => {
     expect(refusal(withDcs(line))).toContain(message);
   });
 

@@ -15,20 +15,20 @@ import { review } from "../../src/study/review/review.js";
 
 type File = string | Source;
 
-/** Texts are called file1, file2… */
+/** Imports files, naming plain texts file1, file2 and so on. */
 const systemOf = (files: readonly File[]) =>
   systemIn(
     files.map((file, i) => (typeof file === "string" ? sourceOf(`file${i + 1}`, file) : file)),
     loadCatalogue(),
   );
 
-/** What files are refused with. */
+/** Returns the errors from importing files, or "" if there are none. */
 export function refusal(...files: File[]): string {
   const system = systemOf(files);
   return "problems" in system ? system.problems.map(formatProblem).join("\n") : "";
 }
 
-/** What files describe. Their scenario can be answered, as can those that the effects of their findings are computed with. */
+/** Imports files, and asserts that their scenario and the scenarios for their findings' effects are valid. */
 export function read(...files: File[]) {
   const system = systemOf(files);
   if ("problems" in system) throw new Error(system.problems.map(formatProblem).join("\n"));
@@ -38,7 +38,7 @@ export function read(...files: File[]) {
   const findings = [...system.services, ...system.aside].flatMap((service) => service.findings ?? []);
   return {
     ...imported,
-    /** Of the first service. */
+    /** The values of the first service. */
     values: imported.services[0]!.values,
     findings,
     codes: findings.map(({ code }) => code),
@@ -46,7 +46,7 @@ export function read(...files: File[]) {
   };
 }
 
-/** As `check`, without playing the platform's failovers. */
+/** Validates a scenario as `check` does, without simulating the platform's failovers. */
 function wrongIn(text: string): string[] {
   const found = readScenario(text, "scenario", loadCatalogue());
   if ("problems" in found) return found.problems.map(formatProblem);
@@ -66,20 +66,23 @@ const ofEffects = ({ services, aside }: System) =>
     }),
   );
 
-/** A file of `scenarios/files/`. */
+/** Reads a file from `scenarios/files/`. */
 export const example = (name: string): string =>
   readFileSync(join(import.meta.dirname, "../../scenarios/files", name), "utf8");
 
-/** Real files belong to their authors and are not in the repository: a test of one is given their folder from outside. */
+/**
+ * Defines a test on a real-world file. Such files belong to their authors and are not in the repository, so
+ * HASIM_SAMPLES must name their folder.
+ */
 export function sample(name: string, test: (source: Source) => unknown): void {
-  it(`reads the real ${name}`, async ({ skip }) => {
+  it(`imports the real-world file ${name}`, async ({ skip }) => {
     const folder = process.env.HASIM_SAMPLES;
     skip(!folder, "HASIM_SAMPLES names no folder");
     await test(readSource(join(folder!, name)));
   });
 }
 
-/** Stands for every password in the files of tests. */
+/** The value of every password in test files. */
 const SECRET = "hunter2";
 
 const JUNK = [
@@ -102,17 +105,17 @@ const JUNK = [
   "__proto__",
 ];
 
-/** What holds of every format, shown on a file of it whose passwords are all "hunter2". */
+/** Defines the property tests that every importer must pass, on a file whose passwords are all "hunter2". */
 export function lawsOfFormats(name: string, text: string): void {
   it.each([
     ["CRLF and a byte order mark", `\ufeff${text.replaceAll("\n", "\r\n")}`],
     ["blanks at the ends of lines, and no last line end", text.replace(/(?<!\\)\n/g, " \t\n").trimEnd()],
     ["no-break spaces", text.replaceAll(" ", "\u00a0")],
-  ])(`${name} reads the same with %s`, (_, saved) => {
+  ])(`${name} imports the same with %s`, (_, saved) => {
     expect(read(saved).scenario).toBe(read(text).scenario);
   });
 
-  it(`${name}, damaged anyhow, is answered or refused, and tells no password`, () => {
+  it(`${name}, randomly corrupted, is imported or rejected and never leaks a password`, () => {
     const parts = text.split(/(?<=\W)|(?=\W)/);
     const edits = fc.array(fc.tuple(fc.nat(parts.length), fc.nat(3), fc.constantFrom(...JUNK)), { maxLength: 3 });
     fc.assert(

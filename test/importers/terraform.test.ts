@@ -15,7 +15,7 @@ const state = (resources: Record<string, object | undefined>) =>
 describe("Terraform's plans and states", () => {
   lawsOfFormats("tfplan.json", file);
 
-  it("finds zones and health checks by what a plan refers to", () => {
+  it("finds zones and health checks through a plan's references", () => {
     const { services, codes } = read(file);
     expect(services[1]!.values).toMatchObject({
       nodes: 2,
@@ -25,7 +25,7 @@ describe("Terraform's plans and states", () => {
     expect(codes).toEqual(["no-standby", "no-backups"]);
   });
 
-  it("passes over a comment above the JSON", () => {
+  it("ignores a comment above the JSON", () => {
     expect(read(`// staging\n${file}`).values).toEqual(read(file).values);
   });
 
@@ -136,7 +136,7 @@ describe("Terraform's plans and states", () => {
     ['resource "aws_instance" "a" {\n}\n', "terraform show -json"],
     [state({ aws_vpc: {} }), "it has aws_vpc"],
     [file.slice(0, 400), "cut off"],
-  ])("refuses with the reason (%#)", (text, message) => {
+  ])("rejects invalid input with the reason (%#)", (text, message) => {
     expect(refusal(text)).toContain(message);
   });
 

@@ -9,7 +9,7 @@ const leavesOf = (tree) => (tree.text === undefined ? [...tree.items, ...tree.en
 const leavesIn = (value) =>
   typeof value === "object" ? Object.values(value ?? {}).flatMap(leavesIn) : [String(value)];
 
-it("holds the words that JSON.parse finds, written as JSON or as YAML", () => {
+it("a tree has the same scalars as JSON.parse, from JSON or YAML", () => {
   fc.assert(
     fc.property(fc.json({ maxDepth: 4 }), (json) => {
       const value = { top: JSON.parse(json) };
@@ -20,7 +20,7 @@ it("holds the words that JSON.parse finds, written as JSON or as YAML", () => {
   );
 });
 
-it("knows lines, merges blocks, and takes the last of a key", () => {
+it("tracks lines, applies merge keys and keeps the last duplicate key", () => {
   const [first, second] = trees("base: &b {a: 1, b: 2}\nown:\n  b: 3\n  <<: *b\n  b: 4\n---\nx: y\n");
   expect(first.get("own").entries.map(({ key, text, at }) => [key, text, at.line])).toEqual([
     ["a", "1", 1],
@@ -34,21 +34,21 @@ it.each([
   ['{"a": [1, 2', "is it cut off?"],
   ["[".repeat(50_000), "nests too deeply"],
   ["a:\n  b: 1\nc:\n\td: 2\n", "indented by a tab"],
-])("names what is wrong with text %#", (text, cause) => {
+])("names the syntax error in text %#", (text, cause) => {
   expect(() => trees(text)).toThrow(cause);
 });
 
-it("joins lines that go on, over comments too", () => {
+it("joins continued lines, also across comments", () => {
   expect(linesOf(sourceOf("f", "\na\\\n# not this\n b # nor this\nc")).map(({ text, at }) => [text, at.line])).toEqual([
     ["a b", 2],
     ["c", 5],
   ]);
 });
 
-it("takes nothing but the host from an address", () => {
+it("extracts only the host from an address", () => {
   expect(["https://me:p@ss/w@DB1:2379/x", "[::1]:80", "a:2888:3888"].map(hostOf)).toEqual(["db1", "::1", "a"]);
 });
 
-it("takes brackets that are not indented, as Docker and kubectl do", () => {
+it("accepts unindented flow collections, as Docker and kubectl do", () => {
   expect(leavesOf(trees('a:\n  command: [\n  "x]",\n"y"\n]\n  b: 1\n')[0])).toEqual(["x]", "y", "1"]);
 });

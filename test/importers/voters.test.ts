@@ -4,11 +4,11 @@ import { example, lawsOfFormats, read, refusal, sample } from "./read.js";
 const NAMES = ["zoo.cfg", "etcd.conf", "sentinel.conf", "rs-conf.txt", "my.cnf", "rabbitmq.conf"];
 const [zoo, etcd, sentinel, mongo, galera, rabbit] = NAMES.map(example);
 
-/** Nodes and settings under their short names. */
+/** Returns the imported values keyed by the last segment of their path. */
 const briefly = ({ values }) =>
   Object.fromEntries(Object.entries(values).map(([path, value]) => [path.split(".").at(-1), value]));
 
-describe("the files of those that vote", () => {
+describe("config files of quorum-based systems", () => {
   for (const name of NAMES) lawsOfFormats(name, example(name));
 
   it.each([
@@ -92,11 +92,11 @@ describe("the files of those that vote", () => {
       sentinel.replace("6379 2", "6379 $QUORUM").replace("5000", "5s"),
       /quorum: is a placeholder.*\n.*"5s" is not a number of milliseconds/,
     ],
-  ])("refuses file %# with its cause", (text, cause) => {
+  ])("rejects file %# with the reason", (text, cause) => {
     expect(refusal(text)).toMatch(cause);
   });
 
-  it("computes that two sentinels never replace a master that is cut off with one of them, and three do", () => {
+  it("two sentinels never replace a master that is cut off with one of them, but three do", () => {
     const [{ effect }] = read(sentinel).reviewed().findings;
     expect(Number.isFinite(effect.now.mean)).toBe(false);
     expect(effect.mended.mean).toBeGreaterThan(5);

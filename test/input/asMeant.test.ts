@@ -6,13 +6,13 @@ import { readYaml } from "../../src/input/yaml/yamlText.js";
 import { readScenario } from "../../src/scenario/readScenario.js";
 import { catalogue, problems, scenario } from "../scenario/catalogue.js";
 
-/** Without the functions of its laws, which are never the same twice. */
+/** Strips the functions of distributions, which never compare equal. */
 const plain = (read: unknown): unknown =>
   JSON.parse(JSON.stringify(read, (_, value) => (value === Number.POSITIVE_INFINITY ? "unlimited" : value)));
 
 const n1 = "architecture: n+1\nnodes: 3\n";
 
-describe("what is written otherwise and means the same", () => {
+describe("equivalent spellings give the same scenario", () => {
   test.each([
     ["keys in other letters", "Architecture: n+1\nNODES: 3", n1],
     [
@@ -70,14 +70,14 @@ describe("what is written otherwise and means the same", () => {
     ["commas of JSON at the ends of lines", "architecture: n+1,\nnodes: 3,\n", n1],
   ])("%s", (_, written, clean) => expect(plain(scenario(written))).toEqual(plain(scenario(clean))));
 
-  test("a failure mode of one's own stays one, whatever it is short for", () => {
+  test("a custom failure mode stays custom even if its name abbreviates a preset", () => {
     const { spec } = scenario(`${n1}node: {failures: {app: {life: 1y, repair: 3s, crew: no}}}`);
     expect(spec.classes[0]?.modes.map(({ name }) => name)).toEqual(["app"]);
   });
 
-  test("a title keeps its digits", () => expect(scenario(`title: 2.10\n${n1}`).title).toBe("2.10"));
+  test("a numeric title keeps its digits", () => expect(scenario(`title: 2.10\n${n1}`).title).toBe("2.10"));
 
-  test("a thousand in braces is one sum", () => {
+  test("a thousands separator inside braces does not split the amount", () => {
     expect(readYaml("{flat: $5,500/h, after: {1d: $1,000,000/h}}", "x").data).toEqual({
       flat: "$5,500/h",
       after: { "1d": "$1,000,000/h" },
@@ -85,7 +85,7 @@ describe("what is written otherwise and means the same", () => {
   });
 });
 
-describe("what means two things, or nothing that is known, is refused where it stands", () => {
+describe("ambiguous or unknown input is rejected with its source location", () => {
   test.each([
     [
       "one key twice in two writings",
@@ -117,7 +117,7 @@ describe("what means two things, or nothing that is known, is refused where it s
     ],
   ])("%s", (_, text, said) => expect(problems(text).join("\n")).toContain(said));
 
-  test("a name that is new, or has a number after a known one, is a mode of its own", () => {
+  test("a new name, or a known name with a number, defines a custom failure mode", () => {
     expect(
       problems(
         `${n1}node: {failures: {fan: {life: 5y}, hardware 2: {life: 5y}, wornHardware: {life: 5y}, disks: {life: 5y, repair: 1h}}}`,
@@ -126,7 +126,7 @@ describe("what means two things, or nothing that is known, is refused where it s
   });
 });
 
-test("names may be any line of text", () => {
+test("accepts any single line of text as a name", () => {
   for (const name of [
     "Zürich",
     "Sign-in (Okta)",
@@ -146,7 +146,7 @@ test("names may be any line of text", () => {
   expect(said).toEqual([expect.stringContaining("a name is one line of text, of up to 200 letters")]);
 });
 
-/** Scenarios of all sorts, as plain data. */
+/** A variety of shipped scenarios, as plain data. */
 const folder = `${import.meta.dirname}/../../scenarios`;
 const documents = ["", "/drills", "/decisions", "/stack"].flatMap((inner) =>
   readdirSync(folder + inner)
@@ -154,9 +154,9 @@ const documents = ["", "/drills", "/decisions", "/stack"].flatMap((inner) =>
     .map((name) => readYaml(readFileSync(`${folder}${inner}/${name}`, "utf8"), name).data),
 );
 
-/** Blocks whose keys are names of the writer's own, or quantities. */
+/** Blocks whose keys are user-chosen names or quantities. */
 const FREE = new Set(["failures", "services", "zones", "in", "after", "below", "prices", "faults"]);
-/** Text that is read letter by letter. */
+/** Keys whose text is taken verbatim. */
 const PROSE = new Set([
   "title",
   "description",
@@ -170,7 +170,7 @@ const PROSE = new Set([
   "$schema",
 ]);
 
-/** The same document in another spelling; `next` draws a whole number below its argument. */
+/** Returns a document in a randomly different spelling. `next` draws an integer below its argument. */
 function respelt(data: unknown, next: (below: number) => number, key = ""): unknown {
   if (Array.isArray(data)) return data.map((one) => respelt(one, next, key));
   if (typeof data === "object" && data !== null) {
@@ -185,7 +185,7 @@ function respelt(data: unknown, next: (below: number) => number, key = ""): unkn
   if (PROSE.has(key)) return data;
   if (typeof data === "boolean") return [data, String(data), data ? "yes" : "No", data ? "ON" : "off"][next(4)];
   if (typeof data === "number") return next(2) === 0 ? String(data) : data;
-  // Words of letters alone are known ones, or names of places, which have to be as they are there.
+  // Only known words are respelled; other words may be names of failure domains, which must match exactly.
   return KNOWN.has(String(data))
     ? [data, String(data).toUpperCase(), String(data).replaceAll("-", " ")][next(3)]
     : data;
@@ -221,7 +221,7 @@ const inWords = (key: string, between: string) => key.replace(/[A-Z]/g, (letter)
 const keyRespelt = (key: string, way: number): string =>
   [key, key.toUpperCase(), inWords(key, "_"), inWords(key, "-"), inWords(key, " ")][way]!;
 
-test("a document respelt at random is read as the clean one", { tags: "deep" }, () => {
+test("a randomly respelled document parses like the original", { tags: "deep" }, () => {
   const read = (data: unknown) => {
     const found = readScenario(JSON.stringify(data), "x.yaml", catalogue);
     return "problems" in found ? found.problems.map(formatProblem) : found.scenario;

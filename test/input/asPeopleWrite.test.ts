@@ -12,7 +12,7 @@ const HOUR = 3600;
 const DAY = 24 * HOUR;
 const euros = (amount: number) => ({ amount, currency: "EUR" });
 
-describe("written as people of a trade or a country do, with one meaning", () => {
+describe("parses unambiguous regional and industry notations", () => {
   const rows: readonly [read: (text: string) => Parsed<unknown>, text: string, value: unknown][] = [
     [parseDuration, "1.2 million hours", 1.2e6 * HOUR],
     [parseDuration, "300k hours", 3e5 * HOUR],
@@ -38,23 +38,23 @@ describe("written as people of a trade or a country do, with one meaning", () =>
     [parseDataRate, "10GbE", 1.25e9],
     [parseShare, "five 9s", 0.99999],
   ];
-  test.each(rows)("%o reads %j", (read, text, value) => {
+  test.each(rows)("%o parses %j", (read, text, value) => {
     const got = read(text);
     if (typeof value === "number") expect("value" in got && Number(got.value) / value).toBeCloseTo(1, 12);
     else expect(got).toEqual({ value });
   });
 });
 
-test("hours with a point before three digits that end in zero are thousands to half of Europe", () => {
+test("hours with a point before three digits ending in zero are ambiguous", () => {
   expect(parseDuration("87.600 h")).toMatchObject({ message: '"87.600 h" can mean 87.6h or 87600h: write which' });
   expect(parseDuration("87.65h")).toEqual({ value: 87.65 * HOUR });
 });
 
-test("a month is a twelfth of a year, however it is called", () => {
+test("a month is a twelfth of a year in every spelling", () => {
   for (const text of ["monthly", "1 Monat", "1 mois"]) expect(parseDuration(text)).toEqual({ value: 730.5 * 3600 });
 });
 
-test("a bound in the wrong direction is refused, and its value is suggested", () => {
+test("rejects a bound in the wrong direction and suggests the bare value", () => {
   expect(parseDuration(">60s")).toMatchObject({ suggestion: "60s" });
   expect(parseShare("<= 99.9%")).toMatchObject({ suggestion: "99.9%" });
 });

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { commentedYaml } from "../../src/input/yaml/commentedYaml.js";
 import { readYaml } from "../../src/input/yaml/yamlText.js";
 
-/** Texts as people, editors and web pages make them, with all that YAML and terminals take for something else. */
+/** Arbitrary text with the characters that are special to YAML and terminals. */
 const odd = fc
   .array(
     fc.constantFrom(
@@ -18,7 +18,7 @@ const odd = fc
   )
   .map((parts) => parts.join(""));
 
-it("whatever a title, a value or a comment holds, what is written is read back", () => {
+it("any title, value or comment survives a round trip", () => {
   fc.assert(
     fc.property(odd, odd, odd, (title, value, comment) => {
       const fields = [

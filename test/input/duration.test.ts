@@ -13,7 +13,7 @@ const advice = (text: string) => {
   return "value" in read ? undefined : read.suggestion;
 };
 
-describe("a duration", () => {
+describe("parsing a duration", () => {
   test.each([
     ["500ms", 0.5],
     ["30s", 30],
@@ -55,7 +55,7 @@ describe("a duration", () => {
     ["1'234.5s", 1234.5],
   ])("%s is %d seconds", (text, expected) => expect(seconds(text)).toBeCloseTo(expected, 9));
 
-  test("without a unit is refused, as 8 could be anything", () => {
+  test("rejects a number without a unit", () => {
     expect(parseDuration("8")).toEqual({
       message: '"8" has no unit: write 8ms, 8s, 8min, 8h… (a number with ms, s, min, h, d, w or y)',
     });
@@ -65,13 +65,13 @@ describe("a duration", () => {
     ["3 hors", "3 hours"],
     ["6 monhts", "6 months"],
     ["5min 1h", "1h 5min"],
-  ])("%s is refused; %s was meant", (text, meant) => {
+  ])("rejects %s and suggests %s", (text, meant) => {
     expect(seconds(text)).toBeUndefined();
     expect(advice(text)).toBe(meant);
   });
 
   test.each(["2 parsec", "-5s", "NaN", "Infinity", "", "five hours", "0x10s", "1h 1h", "1e400h", "1e16y", "2-5min"])(
-    "%s is refused, and nobody knows what was meant",
+    "rejects %s without a suggestion",
     (text) => {
       expect(seconds(text)).toBeUndefined();
       expect(advice(text)).toBeUndefined();
@@ -88,14 +88,14 @@ describe("a duration", () => {
     for (const one of both.split(" or ")) expect(seconds(one)).toBeGreaterThan(0);
   });
 
-  test("hostile texts of 100 kB are refused, and quoted short", () => {
+  test("rejects 100 kB inputs with a short message", () => {
     for (const text of ["1h".repeat(50_000), "9".repeat(100_000), " ".repeat(100_000), "-".repeat(100_000)]) {
       const read = parseDuration(text);
       expect("message" in read && read.message.length < 150).toBe(true);
     }
   });
 
-  test("whatever a person types gives a value or a sentence, never a throw or NaN", () => {
+  test("any input gives a value or a message, never an exception or NaN", () => {
     fc.assert(
       fc.property(
         fc.oneof(fc.string(), fc.stringMatching(/^[0-9.eE+-]{0,6} ?(ms|s|min|h|d|w|y|mo|parsec)$/)),
@@ -109,7 +109,7 @@ describe("a duration", () => {
   });
 });
 
-describe("a duration for people", () => {
+describe("formatting a duration", () => {
   test.each([
     [0, "0 s"],
     [3e-7, "0.3 µs"],
@@ -123,9 +123,9 @@ describe("a duration for people", () => {
     [30 * 24 * 3600, "30 d"],
     [30 * YEAR, "30 y"],
     [Number.POSITIVE_INFINITY, "never"],
-  ])("%d s reads %s", (value, text) => expect(formatDuration(value)).toBe(text));
+  ])("formats %d s as %s", (value, text) => expect(formatDuration(value)).toBe(text));
 
-  test("is read back to the three digits it shows", () => {
+  test("the output parses back to within three significant digits", () => {
     fc.assert(
       fc.property(fc.double({ min: 1e-6, max: 1e12, noNaN: true }), (value) => {
         const back = seconds(formatDuration(value)) ?? Number.NaN;
@@ -135,7 +135,7 @@ describe("a duration for people", () => {
   });
 });
 
-describe("a rate", () => {
+describe("parsing a rate", () => {
   test.each([
     ["2/y", 2 / YEAR],
     ["0.001/h", 0.001 / 3600],
@@ -146,7 +146,5 @@ describe("a rate", () => {
     ["24/y", 24 / YEAR],
   ])("%s", (text, expected) => expect(parseRate(text)).toEqual({ value: expected }));
 
-  test.each(["2", "2y", "-2/y", "/y", "2/"])("%s is refused", (text) =>
-    expect(parseRate(text)).toHaveProperty("message"),
-  );
+  test.each(["2", "2y", "-2/y", "/y", "2/"])("rejects %s", (text) => expect(parseRate(text)).toHaveProperty("message"));
 });

@@ -33,11 +33,11 @@ const { value } = fc.letrec((tie) => ({
   ),
 }));
 
-it("JSON as programs write it is read as the parser of YAML reads it", () => {
+it("the JSON fast path gives the same result as the YAML parser", () => {
   fc.assert(
     fc.property(fc.dictionary(words, value, { minKeys: 1, maxKeys: 4 }), (block) => {
       const text = JSON.stringify(block);
-      // No program writes the end of the line.
+      // A trailing newline forces the YAML parser.
       const [quick, parsed] = [text, `${text}\n`].map((one) => readYaml(one, "file"));
       const finding = { path: Object.keys(block).slice(0, 1), message: "is wrong" };
       expect([quick.data, quick.problems, quick.locate(finding)]).toEqual([

@@ -6,7 +6,7 @@ import { law, life } from "../../src/input/distributions/lawNotation.js";
 const of = (notation: unknown) => lawOf(law.parse(notation));
 const YEAR = 8766 * 3600;
 
-describe("a law as written", () => {
+describe("distribution notation", () => {
   // Means and variances from the textbook formulas, in seconds.
   test.each([
     ["30s", "deterministic", 30, 0],
@@ -59,13 +59,13 @@ describe("a law as written", () => {
     expect(made.variance / (variance || 1)).toBeCloseTo(variance === 0 ? 0 : 1, 8);
   });
 
-  test("by quantiles, half of it is over at p50 and 95 % at p95", () => {
+  test("a lognormal given by p50 and p95 has those quantiles", () => {
     const made = of({ lognormal: { p50: "30s", p95: "2min" } });
     expect(made.cumulativeHazard(30)).toBeCloseTo(Math.LN2, 6);
     expect(made.cumulativeHazard(120)).toBeCloseTo(-Math.log(0.05), 6);
   });
 
-  test("a bare life is the mean of an exponential; a bare delay is exact", () => {
+  test("a bare lifetime is an exponential mean, and a bare delay is deterministic", () => {
     expect(lifeOf(life.parse("30y"))).toMatchObject({ kind: "exponential", mean: 30 * YEAR });
     expect(lifeOf(life.parse({ weibull: { mean: "30y", shape: 0.7 } })).kind).toBe("weibull");
     expect(of("30y").kind).toBe("deterministic");
@@ -94,15 +94,15 @@ describe("a law as written", () => {
     [null],
     [["8h"]],
     [true],
-  ])("%j is not a law", (notation) => expect(law.safeParse(notation).success).toBe(false));
+  ])("rejects %j", (notation) => expect(law.safeParse(notation).success).toBe(false));
 
-  test("a life of no length is none", () => {
+  test("rejects a lifetime of zero", () => {
     expect(life.safeParse("0s").success).toBe(false);
     expect(life.safeParse("immediate").success).toBe(false);
   });
 });
 
-/** Notations a person could write, with durations of 1 ms to 10 years. */
+/** Arbitrary notations, with durations from 1 ms to 10 years. */
 const duration = fc
   .tuple(fc.integer({ min: 1, max: 999 }), fc.constantFrom("ms", "s", "min", "h", "d"))
   .map(([n, unit]) => `${n}${unit}`);
@@ -129,8 +129,8 @@ const { anyLaw } = fc.letrec((tie) => ({
   ),
 }));
 
-describe("every law one can write", () => {
-  test("becomes a law of the kernel with a finite mean and words", () => {
+describe("every valid notation", () => {
+  test("builds a distribution with finite moments and a description", () => {
     fc.assert(
       fc.property(anyLaw, (notation) => {
         const parsed = law.parse(notation);
@@ -142,7 +142,7 @@ describe("every law one can write", () => {
     );
   });
 
-  test("shifted adds its shift to the mean, a mixture weighs the means", () => {
+  test("a shift adds to the mean, and a mixture weights the means", () => {
     fc.assert(
       fc.property(anyLaw, anyLaw, (a, b) => {
         const [first, second] = [of(a).mean, of(b).mean];
@@ -160,7 +160,7 @@ describe("every law one can write", () => {
   });
 });
 
-describe("a law in words", () => {
+describe("describing a distribution", () => {
   test.each([
     ["30s", "exactly 30 s"],
     ["immediate", "at once"],
@@ -183,5 +183,6 @@ describe("a law in words", () => {
     [{ empirical: ["1s", "2s"] }, "one of 2 measured durations"],
   ])("%j", (notation, words) => expect(describeLaw(law.parse(notation))).toBe(words));
 
-  test("a life", () => expect(describeLife(life.parse("30y"))).toBe("exponential, mean 30 y"));
+  test("describes a bare lifetime as exponential", () =>
+    expect(describeLife(life.parse("30y"))).toBe("exponential, mean 30 y"));
 });

@@ -28,7 +28,7 @@ const PERIODS = {
 };
 const DATA = { GB: 1e9, gb: 1e9, tb: 1e12, TiB: 2 ** 40, kB: 1e3, KB: 1e3, megabytes: 1e6 };
 
-/** A kind of quantity: how it is written with a number # and a unit @, and what the number 1 then is. */
+/** A kind of quantity: its templates, with # for the number and @ for the unit, and the value of 1 in each unit. */
 interface Written {
   readonly read: (text: string) => Parsed<unknown>;
   readonly forms: readonly string[];
@@ -61,7 +61,10 @@ const KINDS: readonly Written[] = [
   { read: parseGrowth, forms: ["#@", "# @ a year", "#@/y"], units: { "%": 0.01 } },
 ];
 
-/** Every number that digits with marks can be: the last mark may be the decimal point, all others divide thousands and are alike. */
+/**
+ * Lists every number that digits with separators can mean. The last mark may be the decimal point; all others must be
+ * the same thousands separator.
+ */
 function numbersIn(text: string): number[] {
   const grouped = (whole: string) => {
     const groups = whole.split(/\D/);
@@ -85,7 +88,7 @@ const isOneOf = (value: number | undefined, meanings: readonly number[]) =>
 
 const THOUSANDS = ["", ",", ".", " ", "'", "_", "\u00a0", "\u202f"];
 
-/** Digits as somebody writes them, such as 1.234,5 or 1 234.50. */
+/** Arbitrary digits with separators, such as 1.234,5 or 1 234.50. */
 const digits = fc
   .tuple(
     fc.oneof(fc.integer({ min: 0, max: 99 }), fc.integer({ min: 100, max: 9_999_999 })),
@@ -109,7 +112,7 @@ const typed = fc
 
 const SEEDED = { seed: 20_260_101, numRuns: 4000 };
 
-test("what is taken is what the text says, and where it says two things both are named as they are read", () => {
+test("an accepted value is a valid meaning of the text, and an ambiguous text lists valid meanings", () => {
   let taken = 0;
   fc.assert(
     fc.property(typed, ({ text, read, meanings }) => {
@@ -121,7 +124,7 @@ test("what is taken is what the text says, and where it says two things both are
       }
       const named = / can mean (.*): write which/.exec(found.message)?.[1]?.split(" or ") ?? [];
       for (const one of named) expect(isOneOf(figureOf(read(one)), meanings), `${text}: ${one}`).toBe(true);
-      // Shares and growth have an end, and so are refused.
+      // Fractions and growth have upper limits, so they may be rejected.
       const isTooMuch = read === parseShare || read === parseGrowth;
       expect(named.length > 1 || isTooMuch, `${text}: ${found.message}`).toBe(true);
     }),
@@ -130,7 +133,7 @@ test("what is taken is what the text says, and where it says two things both are
   expect(taken).toBeGreaterThan(SEEDED.numRuns / 2);
 });
 
-/** A letter that is left out, typed twice, or changes places with the next. */
+/** Drops, doubles or transposes a letter. */
 const slip = (text: string, at: number, kind: number): string => {
   const places = [...text.matchAll(/(?<=[a-z])[a-z](?=[a-z])/gi)].map(({ index }) => index);
   const i = places[at % places.length];
@@ -139,7 +142,7 @@ const slip = (text: string, at: number, kind: number): string => {
   return before + [next, letter + letter + next, next + letter][kind % 3] + after;
 };
 
-test("what is suggested is read, and is what was meant", () => {
+test("a suggestion for a typo parses to the intended value", () => {
   let suggested = 0;
   fc.assert(
     fc.property(typed, fc.nat(), fc.nat(), ({ text, read, meanings }, at, kind) => {

@@ -10,7 +10,7 @@ import { parseTimeShare } from "../../src/input/units/timeShare.js";
 import { parseWorkRate } from "../../src/input/units/work.js";
 import { parseFigure } from "../../src/scenario/prices/expectation.js";
 
-describe("a share", () => {
+describe("parsing a fraction", () => {
   test.each([
     ["99.95%", 0.9995],
     ["99.9999999%", 0.999999999],
@@ -29,18 +29,18 @@ describe("a share", () => {
     ["99.95 percent", 0.9995],
     ["99,999%", 0.99999],
     ["99.999%", 0.99999],
-  ])("%s has one meaning", (text, value) => expect(parseShare(text)).toEqual({ value }));
+  ])("%s is unambiguous", (text, value) => expect(parseShare(text)).toEqual({ value }));
 
-  test.each(["101%", "200", "-5%", "NaN", "zero nines"])("%s is refused, and nothing else was meant", (text) =>
+  test.each(["101%", "200", "-5%", "NaN", "zero nines"])("rejects %s without a suggestion", (text) =>
     expect(parseShare(text)).toEqual({ message: expect.any(String) }),
   );
 
-  test("1 alone may be a hundredth or the whole", () => {
+  test("a bare 1 is ambiguous between 1% and 100%", () => {
     expect(parseShare("1")).toMatchObject({ message: '"1" can mean 1% or 100%: write which' });
   });
 });
 
-describe("a share of time", () => {
+describe("parsing a fraction of time", () => {
   test.each([
     ["1h/month", 3600 / (YEAR / 12)],
     ["8h / y", (8 * 3600) / YEAR],
@@ -56,12 +56,12 @@ describe("a share of time", () => {
     ["10/month", "1h/month"],
     ["1h/parsec", "1h/month"],
     ["200%", "more than the whole"],
-  ])("%s is refused: %s", (text, why) =>
+  ])("rejects %s: %s", (text, why) =>
     expect(parseTimeShare(text)).toMatchObject({ message: expect.stringContaining(why) }),
   );
 });
 
-describe("money", () => {
+describe("parsing money", () => {
   test.each([
     ["$5000", 5000, "USD"],
     ["€20k", 20_000, "EUR"],
@@ -79,7 +79,7 @@ describe("money", () => {
     ["$5000 CAD", 5000, "CAD"],
   ])("%s", (text, amount, currency) => expect(parseMoney(text)).toEqual({ value: { amount, currency } }));
 
-  test.each(["5000", "$", "$-5", "$5 EUR", "5 XYZ", "-$5", "NaN USD"])("%s is refused", (text) =>
+  test.each(["5000", "$", "$-5", "$5 EUR", "5 XYZ", "-$5", "NaN USD"])("rejects %s", (text) =>
     expect(parseMoney(text)).toHaveProperty("message"),
   );
 
@@ -93,7 +93,7 @@ describe("money", () => {
     ["5000 $/min", 5000 / 60, "USD"],
     ["5000 usd an hour", 5000 / 3600, "USD"],
     ["$300 p.a.", 300 / YEAR, "USD"],
-  ])("%s flows", (text, perSecond, currency) =>
+  ])("parses %s as money per time", (text, perSecond, currency) =>
     expect(parseMoneyRate(text)).toEqual({ value: { perSecond, currency } }),
   );
 
@@ -104,12 +104,12 @@ describe("money", () => {
     ["$5.000/min", "can mean $5/min or $5000/min"],
     ["$1.536/h", "can mean $1.5360/h or $1536/h"],
     ["$900/m", "can mean $900/min or $900/month"],
-  ])("%s is refused: %s", (text, why) =>
+  ])("rejects %s: %s", (text, why) =>
     expect(parseMoneyRate(text)).toMatchObject({ message: expect.stringContaining(why) }),
   );
 });
 
-describe("work and data", () => {
+describe("parsing work rates and data", () => {
   test.each([
     ["1200/s", 1200],
     ["50/min", 50 / 60],
@@ -128,10 +128,10 @@ describe("work and data", () => {
     ["4 kittens/s", 4],
     ["100MB/s", 1e8],
   ])("%s", (text, expected) => expect(parseWorkRate(text)).toEqual({ value: expected }));
-  test.each(["1200", "1200 s", "-1/s", "1200/parsec", "4.000/s", "4kunits/s", "2B/d"])("%s is refused", (text) =>
+  test.each(["1200", "1200 s", "-1/s", "1200/parsec", "4.000/s", "4kunits/s", "2B/d"])("rejects %s", (text) =>
     expect(parseWorkRate(text)).toHaveProperty("message"),
   );
-  test("sizes and flows", () => {
+  test("parses distances, data sizes and data rates", () => {
     expect(parseDistance("600km")).toEqual({ value: 6e5 });
     expect(parseDistance("1 mi")).toEqual({ value: 1609.344 });
     expect(parseDistance("400 KM")).toEqual({ value: 4e5 });
@@ -144,18 +144,18 @@ describe("work and data", () => {
       expect(parseDataRate(line)).toEqual({ value: 125e6 });
     for (const none of ["Gbit/s", "1Gbit", "1Gbps/s", "-1Gbit/s"])
       expect(parseDataRate(none)).toHaveProperty("message");
-    // Who writes no capital for mega may mean either.
+    // A lowercase prefix leaves bits and bytes ambiguous.
     expect(parseDataRate("100 mb/s")).toMatchObject({ message: expect.stringContaining("100MB/s or 100Mbit/s") });
     expect(parseData("500")).toMatchObject({ message: expect.stringContaining("has no unit") });
     expect(parseDataRate("100MB")).toHaveProperty("message");
-    // One over the other is how long it takes to read: a finite time, whatever was written.
+    // Size divided by rate is a transfer time, which must stay finite for any accepted input.
     expect(parseData("1e300GB")).toMatchObject({ message: expect.stringContaining("is not an amount of data") });
     expect(parseDataRate("1e-300MB/s")).toHaveProperty("message");
     expect(parseDataRate("0MB/s")).toEqual({ value: 0 });
   });
 });
 
-describe("an expected figure", () => {
+describe("parsing an expected value", () => {
   test.each([
     ["0.25", 0.25],
     ["-3", -3],
@@ -165,13 +165,13 @@ describe("an expected figure", () => {
     ["99.95%", 0.9995],
     ["$1200", 1200],
   ])("%s", (text, expected) => expect(parseFigure(text)).toEqual({ value: expected }));
-  test("money per time is a year's", () => {
+  test("converts money per time to a yearly amount", () => {
     const read = parseFigure("$10/h");
     expect("value" in read ? read.value : 0).toBeCloseTo(87_660, 6);
   });
 });
 
-test("no reader throws, whatever it is given", () => {
+test("no parser throws on any input", () => {
   const readers = [
     parseShare,
     parseMoney,
@@ -188,14 +188,14 @@ test("no reader throws, whatever it is given", () => {
 });
 
 describe("did you mean", () => {
-  test("the nearest word, a swap of neighbours counting once", () => {
+  test("suggests the closest word, counting a transposition as one edit", () => {
     expect(nearest("hardwear", ["hardware", "os"])).toBe("hardware");
     expect(nearest("ndoes", ["nodes", "node"])).toBe("nodes");
     expect(nearest("nodee", ["nodes", "node"])).toBe("node");
     expect(nearest("zebra", ["nodes", "node"])).toBeUndefined();
   });
 
-  test("distance is a metric on short words, and never more than the longer word", () => {
+  test("edit distance is symmetric, zero only for equal words, and at most the longer length", () => {
     const word = fc.string({ maxLength: 8 });
     fc.assert(
       fc.property(word, word, (a, b) => {

@@ -9,17 +9,17 @@ import { hasim } from "../cli/hasim.js";
 const PAIR = "architecture: active-passive\n";
 const DAY = 86_400;
 
-/** Reads a scenario, a pair unless it has a stack or needs, and separates its warnings from it. */
+/** Parses a scenario (a pair by default) and separates its warnings from it. */
 function read(text: string, overrides: Overrides = {}) {
   const whole = /^(stack|needs|architecture):/.test(text) ? text : PAIR + text;
   const found = readScenario(whole, "x.yaml", loadCatalogue(), overrides);
   if ("problems" in found) throw new Error(found.problems.map(formatProblem).join("\n"));
   const { inputWarnings = [], ...scenario } = found.scenario;
-  // Functions of distributions are not equal to each other; their parameters are.
+  // The functions of distributions never compare equal, but their parameters do.
   return { scenario: JSON.parse(JSON.stringify(scenario)), warnings: inputWarnings.map(formatProblem) };
 }
 
-/** Checks that two values mean the same where # stands in a template, and that the plain one has no warning. */
+/** Checks that two values mean the same in place of # in a template, and that the plain one has no warning. */
 function expectSameMeaning(template: string, typed: string, plain: string): string[] {
   const [one, other] = [typed, plain].map((value) => read(template.replace("#", () => value)));
   expect(one.scenario).toEqual(other.scenario);
@@ -69,14 +69,14 @@ describe("an ambiguous value that 0.1.0 accepted keeps its meaning, and the warn
     "takeover: 2m",
     "objectives: {rto: 5m}",
     "detection: {heartbeat: {every: 1m, misses: 2}}",
-  ])("%s has one meaning", (text) => expect(read(text).warnings).toEqual([]));
+  ])("%s is unambiguous", (text) => expect(read(text).warnings).toEqual([]));
 
   it.each(["downtimeCost: $5,000/m", "downtimeCost: 5.000 Euro/h", mode("life: 87.600 Stunden")])(
-    "%s, which no release accepted, is still refused",
+    "still rejects %s, which no release accepted",
     (text) => expect(() => read(text)).toThrow("write which"),
   );
 
-  it("a flag is named in place of the value that it overrides", () => {
+  it("a warning names the flag instead of the value that it overrides", () => {
     expect(read("coverage: 1", { coverage: "99%" }).warnings).toEqual([]);
     expect(read("coverage: 1", { downtimeCost: "$5/m" }).warnings).toEqual([
       expect.stringMatching(/^x\.yaml:2:11 coverage: /),
@@ -117,14 +117,14 @@ describe("a custom failure mode named like a preset", () => {
     ["app", "application"],
     ["grey", "gray"],
     ["operatingSystem", "os"],
-  ])("%s is a mode like any other custom one, and the warning names %s", (name, preset) => {
+  ])("%s behaves like any custom mode, and the warning names %s", (name, preset) => {
     const [similar, other] = [name, "zzz"].map((one) => read(`node: {failures: {${one}: {life: 90d}}}`));
     expect(listModes(similar)).toEqual([{ ...listModes(other)[0], name }]);
     expect(similar.warnings).toEqual([expect.stringContaining(`the preset "${preset}" or a custom failure mode`)]);
     expect(read(`node: {failures: {${name}: {life: 90d, repair: 1h}}}`).warnings).toEqual([]);
   });
 
-  it("OS beside os stays apart, also where it is referred to", () => {
+  it("OS and os stay separate modes, also in references", () => {
     const both = read("node: {failures: {os: {}, OS: {life: 90d}}}\nplatform: {name: etcd, faults: {OS: freeze}}");
     expect(listModes(both).map(({ name }) => name)).toEqual(["os", "OS"]);
     expect(both.scenario.platform.faults).toMatchObject({ os: "hostLoss", OS: "freeze" });
@@ -132,7 +132,7 @@ describe("a custom failure mode named like a preset", () => {
   });
 });
 
-describe("a word of size in a rate of work", () => {
+describe("a multiplier word in a work rate", () => {
   it.each([
     ["1.5B requests/day", 1.5e9 / DAY],
     ["1.5b req/day", 1.5e9 / DAY],
@@ -144,7 +144,7 @@ describe("a word of size in a rate of work", () => {
     ["3 thousands/s", 3000],
     ["2 Mio. Anfragen/s", 2e6],
     ["4kreq/s", 4000],
-  ])("%s is applied", (text, perSecond) => {
+  ])("applies the multiplier in %s", (text, perSecond) => {
     expect(parseWorkRate(text)).toMatchObject({ value: expect.closeTo(perSecond, 6) });
   });
 
@@ -157,9 +157,9 @@ describe("a word of size in a rate of work", () => {
     "4 milion/d",
     "2 Bio/y",
     "2 requests million/s",
-  ])("%s is refused", (text) => expect(parseWorkRate(text)).not.toHaveProperty("value"));
+  ])("rejects %s", (text) => expect(parseWorkRate(text)).not.toHaveProperty("value"));
 
-  it("is named in a warning if it is unknown", () => {
+  it("warns about an unknown word that may be a multiplier", () => {
     expect(expectSameMeaning(LOAD, "2 wan requests/s", "2 HTTP requests/s")).toEqual([
       expect.stringContaining('"wan"'),
     ]);
@@ -168,7 +168,7 @@ describe("a word of size in a rate of work", () => {
   });
 });
 
-describe("values as people type them", () => {
+describe("informal ways of writing values", () => {
   it.each([
     ["objectives:\n  rto: #", "<= 4h", "4h"],
     ["objectives: {rpo: #}", "under 5 minutes", "5min"],
@@ -208,7 +208,7 @@ describe("values as people type them", () => {
     ["objectives.availability", ">= 99.95 %", "99.95%"],
     ["backup.every", "@hourly", "1h"],
     ["objectives.rto", "<= 4h", "4h"],
-  ])("the flag for %s takes %s", (path, typed, plain) => {
+  ])("the flag for %s accepts %s", (path, typed, plain) => {
     expect(read("", { [path]: typed })).toEqual(read("", { [path]: plain }));
   });
 
@@ -221,9 +221,9 @@ describe("values as people type them", () => {
     ["nodes: 3 dozen", "nodes"],
     ["expect: [{figure: mttr, value: <= 4h}]", "is a bound"],
     ["stack: {services: {a: {dependsOn: []}}}", "says neither"],
-  ])("%s makes no sense and is refused", (text, message) => expect(() => read(text)).toThrow(message));
+  ])("rejects %s as meaningless", (text, message) => expect(() => read(text)).toThrow(message));
 
-  it("nines takes the downtime that is allowed", async () => {
+  it("nines accepts an allowed downtime", async () => {
     const [typed, plain] = await Promise.all(["43.83 min/month", "99.9%"].map((one) => hasim(["nines", one])));
     expect(typed).toEqual(plain);
   });

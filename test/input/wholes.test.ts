@@ -4,32 +4,32 @@ import { formatDayHours, parseDayHours } from "../../src/input/units/dayHours.js
 
 const pair = (text: string) => check(`architecture: active-passive\n${text}`).map(({ message }) => message);
 
-describe("1 alone", () => {
+describe("a bare 1", () => {
   it.each(["coverage: 1", "coverage: 1.0", "coverage: 100%", "standby: {factor: 1}", "crews: 1"])(
-    "is the whole in %s",
+    "is accepted in %s",
     (text) => {
       expect(pair(text)).toEqual([]);
     },
   );
 
-  it("is the whole where a program gives it", () => {
+  it("is accepted as a number from the API", () => {
     expect(check({ architecture: "active-passive", coverage: 1, crews: 1, seed: 1 })).toEqual([]);
   });
 });
 
-describe("hours of a day", () => {
+describe("daily time ranges", () => {
   it.each([
     ["08:00-20:00", "08:00-20:00"],
     ["8 – 20", "08:00-20:00"],
     ["8 am to 8 pm", "08:00-20:00"],
     ["12pm-6pm", "12:00-18:00"],
     ["22:00-06:00", "22:00-06:00"],
-  ])("%s are %s", (text, hours) => {
+  ])("parses %s as %s", (text, hours) => {
     const read = parseDayHours(text);
     expect("value" in read && formatDayHours(read.value)).toBe(hours);
   });
 
-  it("9-5 may be a working day or a long night", () => {
+  it("9-5 is ambiguous between a working day and a long night", () => {
     expect(parseDayHours("9-5")).toMatchObject({ message: '"9-5" can mean 09:00-17:00 or 09:00-05:00: write which' });
   });
 });

@@ -5,7 +5,7 @@ import { readYaml } from "../../src/input/yaml/yamlText.js";
 
 const said = (text: string) => readYaml(text, "x.yaml").problems.map(formatProblem);
 
-describe("YAML that is not", () => {
+describe("invalid YAML", () => {
   test.each([
     ["an open bracket", "a: [1, 2\nb: 3\n", "x.yaml:2:1: flow sequence"],
     ["a tab below a key", "a:\n  b: 1\n\tc: 2\n", "x.yaml:3:1: tabs are not allowed as indentation"],
@@ -20,21 +20,21 @@ describe("YAML that is not", () => {
     ["two documents", "a: 1\n---\nb: 2\n", "x.yaml:2:1: a second document begins here; give each a file of its own"],
     ["a NUL byte", "a: 1\nb: \0\n", "x.yaml:2:4: holds a NUL byte"],
     ["more than 1 MiB", "x".repeat(2 ** 20 + 1), "x.yaml:1:1: is larger than 1 MiB"],
-  ])("%s is refused at its place", (_, text, expected) => expect(said(text)[0]).toContain(expected));
+  ])("rejects %s with its source location", (_, text, expected) => expect(said(text)[0]).toContain(expected));
 
   test.each([
     ["tabs below one another", "a:\n\tb:\n\t\tc: 2\n", { a: { b: { c: 2 } } }],
     ["a blank of a web page after a colon", "a: 1\nb:\u00a02\n", { a: 1, b: 2 }],
     ["blanks of a web page before a key", "a:\n\u00a0\u00a0b: 2\n", { a: { b: 2 } }],
-  ])("%s are read as spaces, which is all they can mean", (_, text, data) => {
+  ])("reads %s as spaces", (_, text, data) => {
     expect(readYaml(text, "x.yaml")).toMatchObject({ data, problems: [] });
   });
 
-  test("a tab that is no fault is not blamed for one", () => {
+  test("does not blame a harmless tab for another error", () => {
     expect(said("a: {\n  \tb: 1 }\nc: [1\nd: 2\n")[0]).toMatch(/^x.yaml:4:1: flow sequence/);
   });
 
-  test("lines may end as on Windows and on an old Mac", () => {
+  test("accepts Windows and classic Mac line endings", () => {
     for (const end of ["\r\n", "\r"]) {
       const read = readYaml(`a: 1${end}b: [x]${end}`, "x.yaml");
       expect(read.data).toEqual({ a: 1, b: ["x"] });
@@ -42,7 +42,7 @@ describe("YAML that is not", () => {
     }
   });
 
-  test("all duplicates are reported, and the last one counts", () => {
+  test("reports all duplicate keys and keeps the last value", () => {
     const read = readYaml("a: 1\na: 2\nb: {c: 1, c: 3}\n", "x.yaml");
     expect(read.problems.map(formatProblem)).toEqual([
       'x.yaml:2:1 a: "a" stands twice in this block; keep one of them',
@@ -52,7 +52,7 @@ describe("YAML that is not", () => {
   });
 });
 
-describe("what people get wrong in YAML is named with its cause", () => {
+describe("names the cause of common YAML mistakes", () => {
   const column = "not indented as those above it: keys of one block begin in the same column";
   test.each([
     ["a line further in", "a: q\n   nodes: 3\n", `x.yaml:2:4: this line is ${column}`],
@@ -64,7 +64,7 @@ describe("what people get wrong in YAML is named with its cause", () => {
     ["JSON without a comma", '{"a": "q" "n": 3}', "x.yaml:1:11: a comma is missing before this"],
   ])("%s", (_, text, expected) => expect(said(text)[0]).toContain(expected));
 
-  test("comments before JSON and in it are none of its business", () => {
+  test("ignores comments before and inside JSON", () => {
     const text = '// a pair\n/* of **two** */ {"a": 1, // one\n "b": "x//y"}';
     expect(readYaml(text, "x.json")).toMatchObject({ data: { a: 1, b: "x//y" }, problems: [] });
   });
@@ -86,9 +86,9 @@ describe("hostile YAML", () => {
     ["200 aliases", `a: &a 1\nb: [${"*a, ".repeat(200)}]`, "x.yaml:2:405: has more than 100 aliases"],
     ["an alias bomb", bomb.join("\n"), "x.yaml:2:8: aliases of aliases expand too far"],
     ["half a million parts", `[${"1,".repeat(250_000)}]`, "has too many parts"],
-  ])("%s is refused before it harms", (_, text, expected) => expect(said(text).join("\n")).toContain(expected));
+  ])("rejects %s safely", (_, text, expected) => expect(said(text).join("\n")).toContain(expected));
 
-  test("any text gives data or problems with a place, and never throws", () => {
+  test("any text gives data or located problems, and never throws", () => {
     const piece = fc.constantFrom(
       "a",
       ": ",
@@ -121,16 +121,16 @@ describe("hostile YAML", () => {
   });
 });
 
-test("JSON is read the same way", () => {
+test("parses JSON", () => {
   expect(readYaml('{"a": [1, {"b": "8h"}]}', "x.json").data).toEqual({ a: [1, { b: "8h" }] });
 });
 
-test("prose may hold brackets and apostrophes", () => {
+test("allows brackets and apostrophes in prose", () => {
   const read = readYaml(`description: |\n  it's [[[ "fine"\n  'x\nnodes: 6 # [[[\n`, "x.yaml");
   expect(read.problems).toEqual([]);
 });
 
-test("words stay words: no YAML 1.1 surprises", () => {
+test("does not apply YAML 1.1 implicit typing", () => {
   expect(readYaml("a: yes\nb: 12:30\nc: 0o17\nd: 1e3", "x.yaml").data).toEqual({
     a: "yes",
     b: "12:30",

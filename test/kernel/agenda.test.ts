@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { Agenda } from "../../src/kernel/agenda.js";
 import { Stream } from "../../src/kernel/random/stream.js";
 
-/** The slow and obvious twin: a list, sorted by time and stamp at every look. */
+/** A slow but obviously correct reference: a list that is kept sorted by time and stamp. */
 class SortedList {
   private entries: { time: number; id: number; stamp: number }[] = [];
 
@@ -25,8 +25,8 @@ class SortedList {
   }
 }
 
-describe("the agenda", () => {
-  it("gives back what is due in order of time, with its stamp", () => {
+describe("Agenda", () => {
+  it("returns entries in time order, with their stamps", () => {
     const agenda = new Agenda(4);
     agenda.schedule(30, 1, 100);
     agenda.schedule(10, 2, 200);
@@ -39,7 +39,7 @@ describe("the agenda", () => {
     expect([agenda.size, agenda.earliest(), agenda.take()]).toEqual([0, Infinity, -1]);
   });
 
-  it("serves equal times in the order of their stamps, whenever they came", () => {
+  it("orders equal times by stamp, regardless of insertion order", () => {
     const agenda = new Agenda(2);
     for (let id = 0; id < 100; id++) agenda.schedule(5, id, (37 * id) % 100);
     const inOrder = Array.from({ length: 100 }, (_, stamp) => (73 * stamp) % 100);
@@ -51,7 +51,7 @@ describe("the agenda", () => {
     for (let id = 100; id < 150; id++) expect(agenda.take()).toBe(id);
   });
 
-  it("lets an owner cancel by moving its stamp on", () => {
+  it("lets an owner cancel an entry by advancing its stamp", () => {
     const agenda = new Agenda(2);
     const stampOf = [0, 0];
     agenda.schedule(1, 0, stampOf[0]);
@@ -66,7 +66,7 @@ describe("the agenda", () => {
     expect(fired).toEqual([2, 3]);
   });
 
-  it("forgets everything when cleared, an open root included", () => {
+  it("removes everything when cleared, including a vacant root", () => {
     const agenda = new Agenda(2);
     agenda.schedule(1, 1, 0);
     agenda.schedule(2, 2, 0);
@@ -77,7 +77,7 @@ describe("the agenda", () => {
     expect([agenda.size, agenda.take()]).toEqual([1, 7]);
   });
 
-  it("behaves as its slow twin under any use", { tags: "deep" }, () => {
+  it("behaves like a sorted list under any sequence of operations", { tags: "deep" }, () => {
     // Few distinct times, so that ties are common.
     const action = fc.oneof(
       { weight: 60, arbitrary: fc.record({ time: fc.nat({ max: 12 }), id: fc.nat() }) },
@@ -101,7 +101,7 @@ describe("the agenda", () => {
             if (expected === undefined) expect(id).toBe(-1);
             else expect({ time: agenda.takenTime, id, stamp: agenda.takenStamp }).toEqual(expected);
           } else {
-            // Each stamp once, in no order.
+            // Unique stamps in arbitrary order.
             const stamp = (97 * n) % 307;
             agenda.schedule(step.time, step.id, stamp);
             twin.schedule(step.time, step.id, stamp);
@@ -113,7 +113,7 @@ describe("the agenda", () => {
     );
   });
 
-  it("holds a hundred thousand entries in order while they come and go", () => {
+  it("keeps 100,000 entries in order under continuous insertion and removal", () => {
     const agenda = new Agenda(16);
     const stream = new Stream();
     stream.seed(1, 2, 3, 4);

@@ -10,22 +10,22 @@ const keysThat = (are: (figure: Shown) => unknown) =>
     .filter(([, figure]) => are(figure))
     .map(([key]) => key);
 
-describe("no figure is left out of a table in silence", () => {
-  it("one with a name has a unit, and one with a unit a name", () => {
+describe("no metric is silently left out of tables", () => {
+  it("a metric has a label exactly if it has a unit", () => {
     expect(keysThat(({ words, unit, form }) => form !== spread && Boolean(words) !== Boolean(unit))).toEqual([]);
   });
-  it("one that is compared has a name and is that of one service (ofOne), as all beside it are", () => {
+  it("a compared metric has a label and is per service (isPerService), like the others in a comparison", () => {
     expect(keysThat(({ compared, words, ofOne }) => compared && !(words && ofOne))).toEqual([]);
   });
 });
 
-describe("a new figure", () => {
-  /** It takes the place of one that clusters and stacks have. */
+describe("a new metric", () => {
+  /** It replaces a metric that both clusters and stacks have. */
   const foundBy = (find: (by: Reader) => Estimate) =>
     vi.spyOn(FIGURES.longestInTenYears, "find").mockImplementation(find);
   afterEach(() => vi.restoreAllMocks());
 
-  /** Down 10 h of 1010. */
+  /** Down for 10 h out of 1010. */
   const server = {
     architecture: "single",
     node: { failures: { hardware: { life: { exponential: "1000h" }, repair: { exponential: "10h" } } } },
@@ -33,7 +33,7 @@ describe("a new figure", () => {
     takeover: "immediate",
   };
 
-  it("is found of a stack that is put together from solved services", () => {
+  it("is measured for a stack that is composed of solved services", () => {
     foundBy((by) => by.share("serviceDown", "degraded"));
     const services = { web: { ...server, dependsOn: ["database"] }, database: server };
     const { longestInTenYears } = stack({ stack: { services } }, {}, { method: "exact" });
@@ -41,7 +41,7 @@ describe("a new figure", () => {
   });
 
   it.each(["exact", "crude", "accelerated"] as const)(
-    "finds no time at a level that a model does not have: %s",
+    "finds no time for a reward that the model does not have: %s",
     (method) => {
       foundBy((by) => by.secondsOf("twoWriters"));
       const rarelyDown = { ...server, architecture: "active-active", nodes: 3, service: { need: 1 } };

@@ -1,7 +1,10 @@
 import { expect, it } from "vitest";
 import { simulate } from "../../src/index.js";
 
-/** One server with exponential lives and repairs of 1000 h and 10 h: of f outages a year, e^(−x/10 h) last longer than x. */
+/**
+ * One server with exponential lifetimes and 10 h repairs, so that a fraction e^(−x/10 h) of its outages last longer
+ * than x.
+ */
 const serverOf = (life: string) => ({
   architecture: "single",
   state: "stateless",
@@ -13,7 +16,7 @@ const SERVER = serverOf("1000h");
 const PER_YEAR = 8766 / 1010;
 const HOUR = 3600;
 
-it("is the length that outages exceed once in ten years", () => {
+it("is the duration that outages exceed once in ten years", () => {
   const { longestInTenYears } = simulate(SERVER, {}, { method: "crude", level: 0.999 });
   const expected = 10 * HOUR * Math.log(10 * PER_YEAR);
   expect(longestInTenYears!.low).toBeLessThan(expected);
@@ -21,13 +24,13 @@ it("is the length that outages exceed once in ten years", () => {
   expect(longestInTenYears!.mean! / expected).toBeCloseTo(1, 1);
 });
 
-it("stands beside an exact answer, which follows no single outages", () => {
+it("is simulated alongside an exact result, which does not follow individual outages", () => {
   expect(simulate(SERVER, {}, { method: "exact" }).longestInTenYears).toBeNull();
   const { method, longestInTenYears } = simulate(SERVER);
   expect([method, longestInTenYears?.mean]).toEqual(["exact", expect.any(Number)]);
 });
 
-it("is unknown where outages are rarer than that", () => {
+it("is null if outages are rarer than once in ten years", () => {
   const rare = simulate(serverOf("200000h"), {}, { method: "crude" });
   expect(rare.outagesPerYear.mean).toBeLessThan(0.1);
   expect(rare.longestInTenYears).toBeNull();

@@ -15,7 +15,7 @@ const square = (n: number): Task<number> => ({
   },
 });
 
-/** Hands that take every offer at once and reply as told, the latest first. */
+/** An executor that claims every job at once and returns the given replies, latest first. */
 function hands(replies: (offer: Offer) => Reply["done"][]): Hands {
   const sent: Reply[] = [];
   return {
@@ -29,13 +29,13 @@ function hands(replies: (offer: Offer) => Reply["done"][]): Hands {
 const right = ({ part: [n = 0] }: Offer) => ({ result: n * n });
 const squares = (pool: Dispatcher, of = [1, 2, 3]) => withPool(pool, () => [...resultsOf(of.map(square))]);
 
-it("a result that comes twice counts once", async () => {
+it("a result that arrives twice is counted once", async () => {
   const pool = new Dispatcher([hands((offer) => [right(offer), right(offer)])]);
   expect(await squares(pool)).toEqual([1, 4, 9]);
   expect(pool.counts).toMatchObject({ here: 0, elsewhere: 3 });
 });
 
-it("others have plenty to do before this thread turns to a task that may be long", async () => {
+it("workers get plenty of jobs before this thread starts a task that may be long", async () => {
   const offers: Offer[] = [];
   const pool = new Dispatcher([{ ...hands(() => []), offer: (offer) => offers.push(offer) }]);
   const tasks = Array.from({ length: 1000 }, (_, n) => ({ ...square(n), run: () => offers.length }));
@@ -44,7 +44,7 @@ it("others have plenty to do before this thread turns to a task that may be long
   expect(offered).toBeLessThan(200);
 });
 
-it("help that comes while this thread is in the first task gets the others", async () => {
+it("workers that appear during the first task get the remaining ones", async () => {
   let count = 0;
   const pool = new Dispatcher([{ ...hands((offer) => [right(offer)]), count: () => count }]);
   const first = {
@@ -59,7 +59,7 @@ it("help that comes while this thread is in the first task gets the others", asy
   expect(pool.counts).toMatchObject({ here: 0, elsewhere: 2 });
 });
 
-it("a first task that lasts tells how long those behind it will take", async () => {
+it("a long first task is used to forecast the remaining work", async () => {
   const count = vi.fn(() => 0);
   const pool = new Dispatcher([{ ...hands(() => []), count }]);
   const now = vi.spyOn(performance, "now").mockReturnValue(0);
@@ -69,25 +69,25 @@ it("a first task that lasts tells how long those behind it will take", async () 
   expect(count).toHaveBeenLastCalledWith(2000);
 });
 
-it("what fails elsewhere is done here, and throws here what it throws", async () => {
+it("a task that fails on a worker is rerun here, and throws its error here", async () => {
   expect(await squares(new Dispatcher([hands(() => [undefined])]))).toEqual([1, 4, 9]);
   await expect(squares(new Dispatcher([hands(() => [undefined])]), [1, -1])).rejects.toThrow(RangeError);
 });
 
-it("what is taken and never comes back is done here", { tags: "deep" }, async () => {
+it("a task that is claimed and never answered is run here", { tags: "deep" }, async () => {
   const pool = new Dispatcher([hands((offer) => (offer.id === 1 ? [] : [right(offer)]))]);
   expect(await squares(pool)).toEqual([1, 4, 9]);
   expect(pool.counts).toMatchObject({ here: 1, elsewhere: 2 });
 });
 
-it("a thread knows every task and recipe: src/parallel/tasks.ts loads their modules", () => {
+it("worker threads know every task and recipe, because the registering module loads them all", () => {
   const sources = readdirSync("src", { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".ts"));
   const made = sources.flatMap((file) =>
     [...readFileSync(`src/${file}`, "utf8").matchAll(/= (task|withRecipe)\(\s*"([^"]+)"/g)].map((found) =>
       found.slice(1),
     ),
   );
-  // A name that is known cannot be given again.
+  // Registering a known name again throws.
   const program = `
     import "./dist/parallel/tasks.js";
     import { task } from "./dist/kernel/tasks/task.js";

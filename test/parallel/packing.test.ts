@@ -15,7 +15,7 @@ import { packed, unpacked } from "../../src/parallel/packing.js";
 
 const sent = <T extends object>(about: T) => unpacked(packed(about)) as T;
 
-it("plain data arrives as it is, with what JSON would lose", () => {
+it("plain data survives a round trip, including values that JSON would lose", () => {
   const odd = [undefined, -0, Number.NaN, Number.NEGATIVE_INFINITY, ["again", 0], JSON.parse('{"__proto__": 1}')];
   expect(sent(odd)).toStrictEqual(odd);
   fc.assert(
@@ -24,7 +24,7 @@ it("plain data arrives as it is, with what JSON would lose", () => {
   );
 });
 
-it("laws arrive the same to the last bit", () => {
+it("distributions survive a round trip bit for bit", () => {
   const plain = [
     weibull({ mean: 7, shape: 1.3 }),
     erlang({ mean: 3, stages: 3 }),
@@ -41,18 +41,18 @@ it("laws arrive the same to the last bit", () => {
   expect(sent(laws).map(told)).toEqual(laws.map(told));
 });
 
-it("one law stays one, and two that are alike stay two", () => {
+it("a shared distribution stays shared, and two equal ones stay distinct", () => {
   const law = exponential({ mean: 1 });
   const [a, b, c] = sent([law, law, exponential({ mean: 1 })]);
   expect([a === b, a === c]).toEqual([true, false]);
 });
 
-it("what cannot be sent is named, not dropped", () => {
+it("a value that cannot be serialized causes an error instead of being dropped", () => {
   expect(() => packed({ f: () => 1 })).toThrow("a Function without a recipe");
   expect(() => packed({ m: new Map() })).toThrow("a Map without a recipe");
 });
 
-it("a sealed result is refused with any byte changed or missing, and under another key", () => {
+it("an encoded result is rejected if any byte is changed or missing, or under another key", () => {
   const result = { rows: Float64Array.of(0.1, Number.POSITIVE_INFINITY) };
   const bytes = sealed("a", result);
   expect(unsealed("a", bytes)).toEqual({ result });

@@ -13,7 +13,7 @@ const RUN = runOf(2000);
 const ENDLESS = [...runOf(500_000), "--years", "100"];
 const PLAN = ["plan", join(packageFolder, "scenarios/decisions/payment-gateway-rto-10s.yaml")];
 
-/** The program, until the test ends; by then it has not said the password. */
+/** Starts hasim until the test ends, and then checks that it never printed the password. */
 function start(words: string[], queue: string, home = packageFolder) {
   const cwd = somewhere();
   const env = { ...process.env, NO_COLOR: "1", NODE_PATH: "", HASIM_QUEUE: queue };
@@ -68,7 +68,7 @@ function shareOf({ stderr }: Program): number {
   return Number(done) / Number(all);
 }
 
-/** Another installation, with some files changed. */
+/** Creates another installation with some files changed. */
 function copy(files: Record<string, string> = {}): string {
   const home = somewhere();
   for (const path of ["package.json", "dist/bin", "dist/build.txt", "dist/presets.json"])
@@ -95,7 +95,7 @@ describe.each([
   });
   afterAll(() => server?.remove(), PATIENT.timeout);
 
-  it("serves two who ask the same, one of them over a slow line", async () => {
+  it("serves two clients with the same request, one of them over a slow connection", async () => {
     const worker = await working(server.url());
     const askers = [server.port, await proxy(server.port, 40)].map((port) => start(RUN, server.url(port)));
     for (const asker of askers) {
@@ -107,7 +107,7 @@ describe.each([
     expect(worker.stderr).toMatch(/stopped by SIGINT after [1-9]\d* blocks\n$/);
   });
 
-  it("gives the same bytes while a worker is killed every 2 s", async () => {
+  it("gives identical output while a worker is killed every 2 s", async () => {
     let worker = await working(server.url());
     const asker = start(RUN, server.url());
     await worker.says("began");
@@ -120,7 +120,7 @@ describe.each([
     await expectSameBytes(asker).finally(() => clearInterval(timer));
   });
 
-  it("gives the same bytes when the server crashes or is emptied, and its worker waits for it", async () => {
+  it("gives identical output when the server crashes or is flushed, and the worker waits for it to return", async () => {
     const worker = await working(server.url());
     const asker = start(RUN, server.url());
     await worker.says("began");
@@ -136,7 +136,7 @@ describe.each([
     expect(await worker.end("SIGTERM")).toBe(0);
   });
 
-  it("takes on a late worker, goes on when emptied, and keeps nothing of an asker that was killed", async () => {
+  it("accepts a late worker, survives a flush, and keeps no data of a killed client", async () => {
     const asker = start(ENDLESS, server.url());
     await asker.says("no worker is there");
     const worker = await working(server.url());
@@ -146,13 +146,13 @@ describe.each([
     expect([asker.times("no worker"), asker.times("lost the queue")]).toEqual([1, 1]);
     expect(server.held()).toBeGreaterThan(0);
     await asker.end("SIGKILL");
-    // Keys expire by themselves; rows are swept by who is left, and two are its own.
+    // Redis keys expire by themselves. PostgreSQL rows are swept by the remaining worker, which has two of its own.
     if (make === postgres) await vi.waitFor(() => expect(server.held()).toBe(2), { ...PATIENT, interval: 500 });
     await worker.end("SIGTERM");
     await vi.waitFor(() => expect(server.held()).toBe(0), PATIENT);
   });
 
-  it("refuses a wrong password, an old server and an installation without the packages", async () => {
+  it("rejects a wrong password, an old server and an installation without the packages", async () => {
     const bare = copy();
     rmSync(join(bare, "node_modules"));
     await Promise.all([
@@ -165,7 +165,7 @@ describe.each([
   // The rest does not depend on the kind of server.
   if (make !== redis) return;
 
-  it("takes part in a plan, and leaves out workers of another build", async () => {
+  it("takes part in a plan, and ignores workers of another build", async () => {
     const other = copy({ "dist/build.txt": "0.1.0+other" });
     const [foreign] = await Promise.all([working(server.url(), other), working(server.url())]);
     const asker = start(PLAN, server.url());
@@ -185,7 +185,7 @@ describe.each([
     expect(await worker.end("SIGTERM")).toBe(0);
   });
 
-  it("is named in no report and no part", async () => {
+  it("does not appear in reports or shard files", async () => {
     const url = `redis://127.0.0.1:${server.port}?password=${encodeURIComponent(PASSWORD)}`;
     const report = start([...runOf(50), "--queue", url, "--report", "r.html"], "");
     const part = start([...runOf(500), `--Queue=${url}`, "--shard", "1/2"], "");
@@ -194,7 +194,7 @@ describe.each([
   });
 });
 
-it("gives up a server that never answers", async () => {
+it("gives up on a server that never responds", async () => {
   const at = `me:s3cret@127.0.0.1:${await listening((socket) => socket.resume())}`;
   const programs = [start(["work"], `redis://${at}`), start(RUN, `postgres://${at}`)];
   for (const program of programs) await expectRefusal(program, "does not answer in time");

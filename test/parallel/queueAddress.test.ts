@@ -3,7 +3,7 @@ import { withoutSecrets } from "../../src/cli/terminal/secrets.js";
 import { addressOf, whyNot } from "../../src/parallel/queue/address.js";
 import { hasim } from "../cli/hasim.js";
 
-describe("the address of a queue", () => {
+describe("a queue URL", () => {
   it.each([
     ["redis://:s3cret@cache:6379/2", "redis://cache:6379/2"],
     [" VALKEYS://me:s3cret%2F@[::1]\r\n", "valkeys://[::1]"],
@@ -21,16 +21,18 @@ describe("the address of a queue", () => {
     "redis://cache,password=s3cret",
     "postgres://me:1234/s3cret@db",
     "postgres://db/plans&password=s3cret",
-  ])("%s is refused unquoted", (given) => expect(() => addressOf(given)).toThrow(/^is not of the form (?!.*s3cret)/));
+  ])("%s is rejected without being quoted", (given) =>
+    expect(() => addressOf(given)).toThrow(/^is not of the form (?!.*s3cret)/),
+  );
 
-  it("is taken out of what a server says", () => {
+  it("has its secrets removed from server messages", () => {
     const address = addressOf("redis://:s3%2Fcret@cache?password=other");
     expect(whyNot(new Error("no s3/cret, s3%2Fcret, other"), address)).toBe("no ***, ***, ***");
   });
 });
 
-describe("a wrong call", () => {
-  // No such port: nothing is ever dialled.
+describe("an invalid command line", () => {
+  // This port cannot exist, so no connection is ever attempted.
   const url = "redis://:s3cret@127.0.0.1:99999";
   it.each([
     [["run", "n+1", "--queue", "amqp://:s3cret@127.0.0.1"], "--queue: must begin with redis://"],
@@ -51,7 +53,7 @@ describe("a wrong call", () => {
     [["work", "host=127.0.0.1 password=s3cret"], "***"],
     [["work"], "needs --queue or HASIM_QUEUE"],
     [[url], "is no command"],
-  ])("%j is told without its password", async (words, said) => {
+  ])("%j is reported without the password", async (words, said) => {
     const { code, stdout, stderr } = await hasim(words);
     expect(stderr).toContain(said);
     expect(stdout + stderr).not.toContain("s3cret");
@@ -59,7 +61,7 @@ describe("a wrong call", () => {
   });
 });
 
-it("leaves alone what is no address", () => {
+it("redaction leaves arguments that are not queue URLs unchanged", () => {
   const words = ["redis/sentinel.conf", "postgres//patroni.yml", "crash:leader@10s", "me@home", "https://wiki/ha"];
   expect(withoutSecrets(words).words).toEqual(words);
 });

@@ -9,7 +9,7 @@ import { somewhere } from "../cli/hasim.js";
 const HOST = "127.0.0.1";
 export const PASSWORD = "s3cret/@ #%word";
 
-/** Only against hanging. */
+/** A generous timeout that only guards against hanging. */
 export const PATIENT = { timeout: 90_000, interval: 50 };
 
 const DEBIAN = "/usr/lib/postgresql";
@@ -19,7 +19,7 @@ const FOLDERS = [
 ];
 export const installed = (name: string): string | undefined => FOLDERS.map((one) => join(one, name)).find(existsSync);
 
-/** A port on which something listens until the test ends. */
+/** Listens on a free port until the test ends, and returns the port. */
 export async function listening(serve: (socket: Socket) => void): Promise<number> {
   const server = createServer({ noDelay: true }, (socket) => serve(socket.on("error", () => {}))).listen(0, HOST);
   onTestFinished(() => void server.close());
@@ -27,7 +27,7 @@ export async function listening(serve: (socket: Socket) => void): Promise<number
   return (server.address() as AddressInfo).port;
 }
 
-/** A line to a server that delays its answers, or changes them. */
+/** Starts a proxy to a server that delays or modifies its responses, and returns its port. */
 export const proxy = (port: number, delay: number, change = (text: string) => text): Promise<number> =>
   listening((client) => {
     const server = connect({ port, host: HOST, noDelay: true }).on("error", () => {});
@@ -48,13 +48,13 @@ export interface Server {
   readonly port: number;
   url(port?: number, password?: string): string;
   start(): Promise<void>;
-  /** As by a crash. */
+  /** Stops the server abruptly, as in a crash. */
   stop(): Promise<void>;
   remove(): Promise<void>;
   empty(): void;
-  /** Keys or rows. */
+  /** Returns the number of keys or rows stored. */
   held(): number;
-  /** Its answers as an old version would give them. */
+  /** Rewrites a response as an old server version would give it. */
   aged(text: string): string;
 }
 
@@ -96,7 +96,7 @@ export async function redis(): Promise<Server> {
 
 export async function postgres(): Promise<Server> {
   const [port, cwd] = [await freePort(), somewhere()];
-  // It refuses to run as root.
+  // PostgreSQL refuses to run as root.
   const nobody = process.getuid?.() === 0 ? { uid: 65534, gid: 65534 } : undefined;
   writeFileSync(join(cwd, "password"), PASSWORD);
   if (nobody) for (const path of [cwd, join(cwd, "password")]) chownSync(path, nobody.uid, nobody.gid);

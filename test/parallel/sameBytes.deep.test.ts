@@ -14,11 +14,11 @@ import { sameByStrangers } from "./stranger.js";
 const file = (name: string) => readFileSync(`scenarios/${name}.yaml`, "utf8");
 const SHORT = { precision: 0.001, maxEvents: 90_000, mttfEvents: 60_000 };
 
-describe("whoever does its tasks, the same bytes come of", () => {
+describe("results are byte-identical when tasks run remotely, for", () => {
   const clusters = fc
     .sample(randomCluster(OF_ANY_KIND, 3, ["patroni", "kubernetes"]), { seed: 30, numRuns: 60 })
     .filter((text) => check(text).length === 0)
-    // Where all is seldom well, the least that an accelerated run does takes minutes.
+    // If the system is rarely healthy, even the shortest rare-event run takes minutes.
     .filter((text) => pilot(questionFrom(text, {}).design.model, masterKey("1"), 500).eventsPerExcursion < 10);
 
   it.each([
@@ -31,7 +31,7 @@ describe("whoever does its tasks, the same bytes come of", () => {
     expect(met).toEqual(expect.arrayContaining([...tasks]));
   });
 
-  it("a run that stops within a block, as it is precise enough, and has prices", async () => {
+  it("a run with downtime costs that reaches its precision in the middle of a block", async () => {
     const run = () => simulate(file("bench/problem-b"), { downtimeCost: "$50/min" }, { method: "crude" });
     expect(await sameByStrangers(run)).toContain("replications");
   });
@@ -69,7 +69,7 @@ describe("whoever does its tasks, the same bytes come of", () => {
     expect(await sameByStrangers(() => plan({ state: "stateless", needs }))).toContain("flip");
   });
 
-  it("a plan whose candidates are simulated, and looked at again", async () => {
+  it("a plan whose candidates are simulated and then re-examined", async () => {
     const needs = {
       objectives: { rto: { region: "2h" } },
       constraints: { architectures: ["active-passive", "warm-standby"], maxNodes: 2 },

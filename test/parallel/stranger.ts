@@ -4,8 +4,9 @@ import { sealed, unsealed } from "../../src/parallel/order.js";
 import { packed, unpacked } from "../../src/parallel/packing.js";
 
 /**
- * Expects the same bytes of an answer when each of its tasks is done by a stranger, who builds all of it from its text, has done nothing
- * before, and sends back bytes. @returns the names of the tasks.
+ * Checks that a result is byte-identical when each task is rebuilt from its serialized input and its result is passed
+ * back as bytes, as on a fresh remote worker.
+ * @returns the names of the tasks.
  */
 export async function sameByStrangers(answer: () => unknown): Promise<Set<string>> {
   const names = new Set<string>();

@@ -4,7 +4,7 @@ import { Dispatcher } from "../../src/parallel/dispatcher.js";
 import { cores, Threads } from "../../src/parallel/threads.js";
 import { Blocks } from "../../src/study/method/blocks.js";
 
-/** Milliseconds on the clock. */
+/** The mocked clock, in milliseconds. */
 let now = 0;
 
 let threads: Threads | undefined;
@@ -20,7 +20,7 @@ afterEach(async () => {
   await threads?.close();
 });
 
-it("threads that are asked for start after half a second", () => {
+it("explicitly requested threads start after half a second", () => {
   threads = new Threads(2);
   expect(threads.count(0)).toBe(0);
   now += 499;
@@ -29,7 +29,7 @@ it("threads that are asked for start after half a second", () => {
   expect(threads.count(0)).toBe(1);
 });
 
-it.skipIf(cores() < 2)("unless told, the second of two cores is left to the compiler while work is young", () => {
+it.skipIf(cores() < 2)("by default, the second of two cores is left to the JIT compiler during warm-up", () => {
   threads = new Threads(undefined);
   threads.count(0);
   now += 7999;
@@ -38,7 +38,7 @@ it.skipIf(cores() < 2)("unless told, the second of two cores is left to the comp
   expect(threads.count(0)).toBe(1);
 });
 
-it.skipIf(cores() < 2)("work whose pace shows that it is long starts them at once", () => {
+it.skipIf(cores() < 2)("work that is forecast to be long starts threads at once", () => {
   threads = new Threads(undefined);
   const pool = new Dispatcher([threads]);
   const [short, long] = [{}, {}];
@@ -51,7 +51,10 @@ it.skipIf(cores() < 2)("work whose pace shows that it is long starts them at onc
 });
 
 describe.skipIf(cores() < 2)("replications", () => {
-  /** Makes each in a millisecond, with a pause after each look. @returns whether a thread was started. */
+  /**
+   * Runs replications of a millisecond each, with a pause after each stopping check.
+   * @returns whether a thread was started.
+   */
   function startsThread(looks: readonly { until: number; made: number }[], pause = 0): Promise<boolean> {
     threads = new Threads(undefined);
     vi.spyOn(threads, "offer").mockImplementation(() => {});
@@ -72,11 +75,11 @@ describe.skipIf(cores() < 2)("replications", () => {
   it.each([
     [500, false],
     [800, true],
-  ])("whose end is not known start one after a while: %d ms, %s", async (made, starts) => {
+  ])("of unknown number start a thread after a while: %d ms, %s", async (made, starts) => {
     expect(await startsThread([{ until: Number.POSITIVE_INFINITY, made }])).toBe(starts);
   });
 
-  it("do not seem slow for what was done between two looks", async () => {
+  it("do not appear slow because of other work between two stopping checks", async () => {
     const looks = [100, 1200].map((until) => ({ until, made: until }));
     expect(await startsThread(looks, 1000)).toBe(false);
   });

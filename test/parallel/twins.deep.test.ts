@@ -17,12 +17,12 @@ it.each([
   ["verify", [file("reference/L4"), ["7"], SHORT]],
   ["plan", [{ needs: { constraints: { architectures: ["single"] } } }]],
   ["drill", [{ drill: { platform: "etcd", fault: "kill" } }]],
-] as const)("%sAsync answers as its twin does", async (name, given) => {
+] as const)("%sAsync returns the same result as the synchronous function", async (name, given) => {
   const awaited = Reflect.apply({ ...hasim }[`${name}Async`], null, given);
   expect(await awaited).toStrictEqual(Reflect.apply({ ...hasim }[name], null, given));
 });
 
-it("wrong input is rejected with all its problems", async () => {
+it("invalid input is rejected with all its problems", async () => {
   const wrong = { architecture: "n+9", nodes: -1 };
   const error = await hasim.simulateAsync(wrong).catch((thrown) => thrown);
   expect(error).toBeInstanceOf(hasim.ScenarioError);
@@ -30,7 +30,7 @@ it("wrong input is rejected with all its problems", async () => {
   await expect(hasim.simulateAsync(pair, {}, {}, { workers: 0 })).rejects.toThrow("workers must be a whole number");
 });
 
-it("a call tells its progress, is ended by a signal, and leaves its blocks", async () => {
+it("a call reports progress, can be aborted by a signal, and keeps its finished blocks", async () => {
   const [ended, keep] = [new AbortController(), somewhere()];
   const progress = (done: number) => done > 2_000 && ended.abort(new Error("enough"));
   await expect(hasim.simulateAsync(pair, {}, { ...ENDLESS, progress }, { signal: ended.signal, keep })).rejects.toThrow(
@@ -39,7 +39,7 @@ it("a call tells its progress, is ended by a signal, and leaves its blocks", asy
   expect(readdirSync(keep, { recursive: true }).length).toBeGreaterThan(5);
 });
 
-it("goOn ends a run with what it has", async () => {
+it("goOn stops a run, which returns its partial result", async () => {
   const { replications, cut } = await hasim.simulateAsync(pair, {}, { ...ENDLESS, goOn: () => false });
   expect(cut).toBe(true);
   expect(replications).toBeLessThan(50_000);

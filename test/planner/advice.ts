@@ -40,7 +40,9 @@ function expectOverlap(one: Estimate | null, other: Estimate | null, what: strin
 const SHORT_RUN = { level: 0.99, maxEvents: 80_000, mttfEvents: 1000, exact: { insight: false } };
 const runs = new Map<string, Result>();
 
-/** Runs the scenario of a recommendation, with another seed than the plan's, and asserts that it has the plan's downtime and cost. */
+/**
+ * Runs the scenario of a recommendation with a different seed, and asserts that it has the plan's downtime and cost.
+ */
 export function expectRunToAgree(advice: Advice): Result {
   // Many plans recommend the same cluster, and objectives do not change its downtime.
   const cluster = JSON.stringify({ ...parse(advice.out), title: null, objectives: null });

@@ -7,7 +7,7 @@ import { catalogue } from "../scenario/catalogue.js";
 
 const known = new Map<string, PlanResult>();
 
-/** The plan for a text that must be right; asked again, the same plan as before. */
+/** Returns the plan for a valid scenario text, cached by text and overrides. */
 export function planOf(text: string, overrides: Overrides = {}): PlanResult {
   const key = JSON.stringify([text, overrides]);
   const found = known.get(key) ?? freshPlanOf(text, overrides);
@@ -15,7 +15,7 @@ export function planOf(text: string, overrides: Overrides = {}): PlanResult {
   return found;
 }
 
-/** The plan for a text that must be right, made anew: without an environment or safeguards, unless the overrides name one. */
+/** Creates a plan for a valid scenario text, without an environment or safeguards unless the overrides specify them. */
 export function freshPlanOf(text: string, overrides: Overrides = {}): PlanResult {
   const found = plan({ text, fileName: "x.yaml", catalogue, overrides: { environment: "none", ...overrides } });
   if ("problems" in found) throw new Error(found.problems.map(formatProblem).join("\n"));
@@ -40,7 +40,7 @@ export function chooseCandidate(text: string, overrides: Overrides = {}): PlanCh
   return { recommendation: candidate ? { candidate: named(candidate), strategy: candidate.strategy } : null };
 }
 
-/** "strategy: architecture × nodes" of the advice, or "nothing". */
+/** Describes the recommendation as "strategy: architecture of nodes", or "nothing". */
 export function advice({ recommendation }: PlanChoice): string {
   if (!recommendation) return "nothing";
   const { architecture, nodes, copies } = recommendation.candidate;

@@ -12,7 +12,7 @@ import { planOf } from "./ask.js";
 
 const YEAR = 8766 * 3600;
 
-/** Every way in which nodes can be up and down, one after the other. */
+/** Computes the k-out-of-n unavailability by enumerating all up/down states. */
 function byCounting(nodes: number, need: number, down: number): number {
   let probability = 0;
   for (let state = 0; state < 1 << nodes; state++) {
@@ -36,20 +36,20 @@ needs: {services: [{${services}}], horizon: 2y, objectives: {availability: 99.9%
   catalogue,
 });
 
-describe("closed forms of capacity", () => {
+describe("capacity formulas", () => {
   it.each([
     [3, 2, 0.1],
     [6, 4, 0.01],
     [8, 8, 0.3],
     [5, 1, 1e-6],
-  ])("too few of %i nodes are up, %i needed, as counting all ways says", (nodes, need, down) => {
+  ])("k-out-of-n unavailability of %i nodes with %i needed matches enumeration", (nodes, need, down) => {
     expect(tooFewUp(nodes, need, down) / byCounting(nodes, need, down)).toBeCloseTo(1, 10);
   });
 
   it.each([
     [3, 2, 0.1],
     [5, 4, 0.03],
-  ])("of %i nodes that carry %i services a mean share lacks one, as counting all ways says", (nodes, slots, down) => {
+  ])("the unserved share of %i nodes with %i services matches enumeration", (nodes, slots, down) => {
     let share = 0;
     for (let state = 0; state < 1 << nodes; state++) {
       const lost = state.toString(2).replaceAll("0", "").length;
@@ -58,7 +58,7 @@ describe("closed forms of capacity", () => {
     expect(shareUnserved(nodes, slots, down) / share).toBeCloseTo(1, 10);
   });
 
-  it("nodes for the loss of a zone are the fewest of which enough are left", () => {
+  it("finds the fewest nodes that survive the loss of a zone", () => {
     for (let zones = 2; zones <= 5; zones++) {
       for (let need = 1; need <= 30; need++) {
         let nodes = need;
@@ -68,7 +68,7 @@ describe("closed forms of capacity", () => {
     }
   });
 
-  it("spares are as few as trying every size finds", () => {
+  it("finds the same spare counts as an exhaustive search", () => {
     const enough = (need: number, spares: number) => need <= 4 * spares * spares;
     const tried = Array.from({ length: 30 }, (_, i) => [0, 1, 2, 3].find((spares) => enough(i + 2, spares)));
     expect(sparesFor(2, 31, 3, enough)).toEqual(tried);
@@ -76,13 +76,14 @@ describe("closed forms of capacity", () => {
   });
 });
 
-describe("a growing demand", () => {
-  it("takes the next node when the demand has doubled, and not before", () => {
+describe("capacity planning for a growing demand", () => {
+  it("adds the next node when the demand has doubled, and not before", () => {
     const found = capacity(question("demand: 1000/s, capacityPerNode: 2000/s, growth: 100%"), { zones: 3 });
     if ("problems" in found) throw new Error(found.problems[0]!.message);
     expect(found.steps.map(({ need }) => need)).toEqual([1, 2]);
     expect(found.steps[1]!.after / YEAR).toBeCloseTo(1, 9);
-    // Crews for all and no memory: the binomial sum, but that those left do not fail while the service is down, of the order of q = 0.003.
+    // With unlimited crews and exponential times this is the binomial sum, except that survivors do not fail during an
+    // outage, an effect of order q = 0.003.
     const { closedForm } = found.steps[1]!;
     const { mean, high } = found.unavailability;
     const threeErrors = (3 / 1.96) * (high - mean!);
@@ -93,7 +94,7 @@ describe("a growing demand", () => {
     expect(validate(JSON.parse(JSON.stringify(found))), JSON.stringify(validate.errors)).toBe(true);
   });
 
-  it("is sized for the busiest hour, whatever queues, and says so", () => {
+  it("sizes for the busiest hour regardless of queueing, and says so", () => {
     const plain = question("");
     const text = plain.text
       .replace("services: [{}], ", "")
@@ -108,11 +109,11 @@ describe("a growing demand", () => {
     expect(busy!.notes.join()).toContain("the busiest hour");
   });
 
-  it("says how long too few nodes serve without a zone, as far as the presets know", () => {
+  it("estimates the time short of capacity after a zone outage, with the range of the presets", () => {
     const { text, ...rest } = question("demand: 4000/s, capacityPerNode: 2000/s");
     const found = capacity({ text: text.replace("99.9%", "99%"), ...rest }, { zones: 3 });
     if ("problems" in found) throw new Error(found.problems[0]!.message);
-    // One of three zones is lost every 10 years, 25 at best and 4 at worst, and away for 3.8 h, 1 h or 12 h.
+    // Each of three zones fails every 10 years (25 at best, 4 at worst), for 3.8 h (1 h at best, 12 h at worst).
     const { lossesPerYear, shortPerYear, launches } = found.zoneLoss!;
     expect(launches).toBe(1);
     expect(lossesPerYear).toEqual({ value: 3 / 10, low: 3 / 25, high: 3 / 4 });
@@ -121,7 +122,7 @@ describe("a growing demand", () => {
     expect(shortPerYear.refused.high / 3600).toBeCloseTo(9, 9);
   });
 
-  it("has a plan that buys each node when capacity says", () => {
+  it("agrees with a plan's purchase schedule", () => {
     const { text, ...rest } = question("kind: stateless, demand: 500/s, capacityPerNode: 1000/s, growth: 100%");
     const asked = text
       .replace("horizon: 2y", "horizon: 3y, constraints: {architectures: [active-active]}")
@@ -129,7 +130,7 @@ describe("a growing demand", () => {
     const needed = capacity({ text: asked, ...rest });
     if ("problems" in needed) throw new Error(needed.problems[0]!.message);
     const { growing, candidate } = planOf(asked).recommendation!;
-    // Each node is down 0.27 % of the time: four of four are up too seldom, three of three are not.
+    // Each node is down 0.27% of the time: four of four miss the target, and three of three meet it.
     expect(needed.steps.map(({ nodes }) => nodes)).toEqual([2, 2, 3, 5]);
     const [, , third, fifth] = needed.steps;
     expect(growing!.steps).toEqual([
@@ -138,7 +139,8 @@ describe("a growing demand", () => {
       { after: fifth!.after, nodes: 5 },
     ]);
     expect(candidate.nodes).toBe(5);
-    // A node takes $12,000 in 5 years, $660 of power, $900 of room and 10 h of staff a year; all of them a balancer and 20 h.
+    // A node costs $12,000 over 5 years, plus $660 of power, $900 of rack space and 10 staff hours a year. The cluster
+    // adds a load balancer and 20 hours.
     const [years, each, common] = [3, 2400 + 660 + 900 + 1000, 2000 + 2000];
     const nodeYears = 2 * 2 + 3 * (Math.log2(6) - 2) + 5 * (3 - Math.log2(6));
     expect(growing!.asNeeded).toBeCloseTo(common * years + each * nodeYears, 6);
@@ -146,13 +148,13 @@ describe("a growing demand", () => {
   });
 
   it.each([
-    // Two services on three nodes; pairs and groups of three for each of two parts.
+    // Two shards on three nodes; or a pair, or a group of three, for each of two shards.
     ["n+1", [2, 3], 99.9, 0.01],
     ["n+m", [2, 3], 99.9, 0.01],
     ["active-passive", [2, 4], 99.9, 0.01],
     ["quorum", [3, 6], 99.99, 0.02],
     ["single", [1, 2], 99, 1e-9],
-  ])("takes a node more for each part of it in %s", (architecture, nodes, availability, within) => {
+  ])("adds nodes for each shard in %s", (architecture, nodes, availability, within) => {
     const asked = question("demand: 1000/s, capacityPerNode: 2000/s, growth: 100%");
     const text = `architecture: ${architecture}
 coverage: 100%
@@ -165,14 +167,14 @@ ${asked.text.replace("99.9%", `${availability}%`)}`;
     expect(Math.abs(found.unavailability.mean! / found.steps[1]!.closedForm - 1)).toBeLessThan(within);
   });
 
-  it("is planned for at its busiest hour at the end of the horizon", () => {
+  it("uses the peak demand at the end of the horizon", () => {
     const asked = readQuestion(question("demand: 1000/s, capacityPerNode: 500/s, growth: 50%, season: 1.5, peak: 2"));
     if ("problems" in asked) throw new Error(asked.problems[0]!.message);
     expect(asked.base.spec.load?.demand).toBeCloseTo(1000 * 1.5 * 2 * 1.5 ** 2, 6);
     expect(asked.nodesPerService).toBe(14);
   });
 
-  it("tells no thousand steps, but from when on there would be more", () => {
+  it("rejects more than a thousand steps, and says when that limit is reached", () => {
     const found = capacity(question("demand: 4000/s, capacityPerNode: 10/s, growth: 1000%"));
     // From 400 nodes to 1400: log(3.5) / log(11) = 0.5224 years.
     expect("problems" in found && found.problems[0]!.message).toMatch(
@@ -180,12 +182,12 @@ ${asked.text.replace("99.9%", `${availability}%`)}`;
     );
   });
 
-  it("says what it does not look at", async () => {
+  it("names the objectives that it ignores", async () => {
     const { stdout } = await hasim(["capacity", ...LOAD, "--rto", "5min", "--rpo", "0s"]);
     expect(stdout).toContain("sized for the availability alone, whatever is asked of the RTO, the RPO");
   });
 
-  it("is told as dates", async () => {
+  it("shows steps as dates", async () => {
     const load = ["--demand", "2000/s", "--capacity-per-node", "2000/s", "--availability", "99%"];
     const growth = ["--growth", "100%", "--horizon", "1.5y", "--from", "2027-01-01"];
     const { code, stdout, stderr } = await hasim(["capacity", ...load, ...growth]);
@@ -205,7 +207,7 @@ ${asked.text.replace("99.9%", `${availability}%`)}`;
     [["--zones", "1"], "--zones"],
     [["--from", "soon"], "is no day"],
     [["--budget", "$5/y", ...LOAD], "--budget: is no flag of hasim capacity"],
-  ])("%j is not enough, and it says what is", async (flags, sentence) => {
+  ])("rejects %j and says what is needed", async (flags, sentence) => {
     const { code, stderr } = await hasim(["capacity", ...flags]);
     expect(code).toBe(2);
     expect(stderr).toContain(sentence);

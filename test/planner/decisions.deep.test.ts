@@ -7,7 +7,7 @@ import { expectOneWriter, expectSafeguards, listCandidates } from "./safeDesign.
 
 const folder = new URL("../../scenarios/decisions/", import.meta.url);
 
-describe("a shipped decision is as expected and safe to build, and a run of its scenario has the plan's downtime and cost", () => {
+describe("a shipped decision is as expected and safe to build, and running its scenario gives the plan's downtime and cost", () => {
   it.each(readdirSync(folder))("%s", (name) => {
     const text = readFileSync(new URL(name, folder), "utf8");
     const expected: { figure: string; equals?: string }[] = parse(text).expect;
@@ -16,7 +16,7 @@ describe("a shipped decision is as expected and safe to build, and a run of its 
     expect(advice?.architecture).toBe(architecture);
     if (advice) expectRunToAgree(advice);
 
-    // Whichever candidate wins has its safeguards, also where environment: none waives them by default.
+    // Every candidate must have its safeguards, even if `environment: none` waives them by default.
     const { candidates } = listCandidates(text, { "needs.safeguards.required": "true" });
     const stateful = candidates.filter(({ scenario }) => scenario.state === "stateful");
     for (const candidate of stateful) expectSafeguards(candidate);

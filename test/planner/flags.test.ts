@@ -4,7 +4,7 @@ import { hasim } from "../cli/hasim.js";
 
 const QUICK = ["--architectures", "single,active-passive", "--repair-contracts", "four-hour", "--max-nodes", "2"];
 
-test("a budget and what may be considered can be said in flags alone", async () => {
+test("the budget and constraints can be given as flags alone", async () => {
   const { stdout, code } = await hasim(["plan", "--budget", "$6000/y", "--environment", "none", ...QUICK, "--json"]);
   expect(code).toBe(1);
   const plan = JSON.parse(stdout);
@@ -15,7 +15,7 @@ test("a budget and what may be considered can be said in flags alone", async () 
   expect(plan.obstacle.excludes).toEqual([{ objective: "budget", candidates: 2, unclear: 0 }]);
 });
 
-test("what is wrong with the needs is said under the flag that gave it, all at once", async () => {
+test("reports all invalid needs at once, each under its flag", async () => {
   const wrong = ["--budget", "soon", "--data-loss-cost", "1", "--data-size", "2", "--backup-takes", "3"];
   const { stderr, code } = await hasim(["plan", ...wrong, "--max-nodes", "-1"]);
   expect(code).toBe(2);
@@ -26,12 +26,12 @@ test("what is wrong with the needs is said under the flag that gave it, all at o
   expect(unknown.stderr).toMatch(/--repair-contracts .*"for-hours".*"four-hour"/);
 });
 
-test("every field of the needs that is one value, or a list of names, has a flag", async () => {
+test("every scalar or list field of the needs has a flag", async () => {
   const { stdout } = await hasim(["plan", "--help"]);
   const named = (name: string) => `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)} `;
   const { services, objectives, data, backup, sites, constraints, slaCredit, ...simple } = needs.shape;
   const { max, third, ...ofSites } = sites.unwrap().shape;
-  // How fast data is written plays no part in a plan.
+  // The write rate plays no part in a plan.
   const ofData = ["--data-size ", "--restore-rate ", "--backup-every ", "--backup-takes "];
   const elsewhere = [...ofData, "--max-sites ", "--third-site "];
   const blocks = [simple, ofSites, objectives.unwrap().shape, constraints.unwrap().shape];

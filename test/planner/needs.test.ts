@@ -9,7 +9,7 @@ const flipOf = (plan: PlanResult, input: Flip["input"], direction: Flip["directi
   return found;
 };
 
-/** Probability that fewer than `need` of `nodes` are up, term by term of the binomial sum. */
+/** The probability that fewer than `need` of `nodes` are up, as an explicit binomial sum. */
 function tooFew(nodes: number, need: number, down: number): number {
   let sum = 0;
   for (let lost = nodes - need + 1; lost <= nodes; lost++) {
@@ -20,7 +20,7 @@ function tooFew(nodes: number, need: number, down: number): number {
   return sum;
 }
 
-/** Nodes that fail and are mended by themselves, of which the others take the work at once. */
+/** Nodes that fail and recover independently, with instant failover. */
 const alone = (life: string, repair: string) =>
   `state: stateless
 node: {failures: {node: {life: {exponential: ${life}}, repair: {exponential: ${repair}}, crew: false, recovery: failover}}}
@@ -29,8 +29,8 @@ takeover: immediate
 coverage: 100%
 `;
 
-describe("as many spares are considered as it takes", () => {
-  test("thirty nodes that are down 4 % of the time need six", { tags: "deep" }, () => {
+describe("considers as many spares as needed", () => {
+  test("thirty nodes that are down 4% of the time need six spares", { tags: "deep" }, () => {
     const down = 40 / 1040;
     const enough = [30, 31, 32, 33, 34, 35, 36, 37, 38].find((nodes) => tooFew(nodes, 30, down) <= 0.001)!;
     const plan = planOf(`${alone("1000h", "40h")}needs:
@@ -42,7 +42,7 @@ describe("as many spares are considered as it takes", () => {
     expect((1 - value!) / tooFew(enough - 1, 30, down)).toBeCloseTo(1, 6);
   });
 
-  test("to serve all of the demand as well, where that is asked", { tags: "deep" }, () => {
+  test("adds spares to meet a limit on degraded time", { tags: "deep" }, () => {
     const down = 0.5 / 1000.5;
     const allowed = 10 / (60 * 24 * 30.4375);
     const enough = [5, 6, 7].find((nodes) => tooFew(nodes, 5, down) <= allowed)!;
@@ -55,7 +55,8 @@ describe("as many spares are considered as it takes", () => {
 });
 
 describe("work with a deadline", () => {
-  // Outages λ a year that last r on average; those that take more than the slack s from work of T in each day D make it late.
+  // Outages occur λ times a year and last r on average. Those longer than the slack s make a daily (D) job of length T
+  // late.
   const [perYear, lasts, takes, slack, day] = [8766 / 1000, 1, 6, 1, 24];
   const late = (perYear * (takes + lasts) * Math.exp(-slack / lasts)) / day;
   const inTime = Math.exp(-late);
@@ -65,7 +66,7 @@ needs:
   objectives: {compliance: ${100 * compliance}%}
   constraints: {architectures: [single, active-passive], repairContracts: [four-hour], maxNodes: 2}`);
 
-  test("one server will do for as many years as it keeps it, and not for more", { tags: "deep" }, () => {
+  test("recommends one server only up to the compliance that it achieves", { tags: "deep" }, () => {
     expect(advice(planFor(Number((inTime - 0.1).toFixed(2))))).toBe("none: single of 1");
     const plan = planFor(Number((inTime + 0.1).toFixed(2)));
     expect(advice(plan)).toBe("ha: active-passive of 2");
@@ -74,11 +75,11 @@ needs:
   });
 });
 
-describe("what a plan looks for need not be said", () => {
+describe("a request may omit what the planner chooses", () => {
   const places = "sites: [{name: a, kind: rack}, {name: b, kind: rack}]\n";
   const few = "constraints: {architectures: [single, active-passive], repairContracts: [four-hour], maxNodes: 2}";
 
-  test("how many nodes stand where", { tags: "deep" }, () => {
+  test("node counts per site are optional", { tags: "deep" }, () => {
     const ids = ({ candidates }: PlanResult) => candidates.map(({ id }) => id);
     const said = planOf(
       `${places.replace("rack}", "rack, nodes: 1}").replace("rack}]", "rack, nodes: 0}]")}needs: {${few}}`,
@@ -87,34 +88,34 @@ describe("what a plan looks for need not be said", () => {
     expect(ids(planOf(`${places.replaceAll("rack}", "rack, nodes: 1}")}needs: {${few}}`))).toEqual(ids(said));
   });
 
-  test("nor that a network joins two or more", { tags: "deep" }, () => {
+  test("a network implies at least two nodes", { tags: "deep" }, () => {
     expect(advice(chooseCandidate(`network: {}\nneeds: {objectives: {rto: 60s}, ${few}}`))).toBe(
       "ha: active-passive of 2",
     );
   });
 
-  test("nor the load twice: requests queue for the nodes that the needs ask for", { tags: "deep" }, () => {
+  test("the load in the needs also applies to request queueing", { tags: "deep" }, () => {
     const plan = planOf(`state: stateless
 requests: {takes: 50ms}
 needs:
   services: [{kind: stateless, demand: 60/s, capacityPerNode: 20/s, peak: 1.5, latencyP99: 300ms}]
   constraints: {repairContracts: [spare-on-shelf]}`);
     const p99 = (nodes: number) => plan.candidates.find((one) => one.nodes === nodes)?.underLoad?.latencyP99;
-    // M/M/5 and M/M/6 with 90/s on nodes that do 20/s: Erlang C, and the convolution of its wait with the service.
+    // M/M/5 and M/M/6 with 90/s on nodes that handle 20/s: the Erlang C wait convolved with the service time.
     expect(p99(5)).toBeCloseTo(0.50249, 4);
     expect(p99(6)).toBeCloseTo(0.25909, 4);
     expect(advice(plan)).toBe("ha: active-active of 6");
   });
 });
 
-describe("what is said to change the advice does so five per cent further", () => {
+describe("the recommendation changes 5% beyond each reported break-even point", () => {
   const few = "constraints: {architectures: [single, backup-and-restore, active-passive], maxNodes: 2}";
 
-  // Beyond each of these the next change is far.
+  // No other break-even point is close to these.
   test.each([
     ["above", "99.9%"],
     ["below", "99.999%"],
-  ] as const)("the availability, %s %s", { tags: "deep" }, (direction, availability) => {
+  ] as const)("availability, %s %s", { tags: "deep" }, (direction, availability) => {
     const text = `needs: {objectives: {availability: ${availability}}, ${few}}`;
     const plan = planOf(text);
     const { value, to } = flipOf(plan, "availability", direction);
@@ -125,29 +126,30 @@ describe("what is said to change the advice does so five per cent further", () =
     expect(asked(1 / further)).toBe(idOf(plan));
   });
 
-  test("takeovers that fail: nothing is said where a restart in place would be another way", { tags: "deep" }, () => {
-    // Drills would make more of them work.
+  test("reports no failover success threshold beyond which restarting in place would win", { tags: "deep" }, () => {
+    // Drills would raise the failover success rate.
     const asItIs = few.replace("}", ", settings: false}");
     const text = `takeoverFailed: waits for a person\nneeds: {downtimeCost: $50k/min, ${asItIs}}`;
     const plan = planOf(text);
-    // A takeover takes 30 s, and 90 min where a person has to finish it: from 5 % on longer than a restart of 5 min.
+    // A failover takes 30 s, or 90 min if an operator has to finish it. Above 5% failures that is longer than a 5 min
+    // restart.
     const told = plan.recommendation?.wouldChangeIf.filter(({ input }) => input === "takeoversThatFail") ?? [];
     for (const { value } of told) expect(value).toBeLessThan(0.05);
     expect(idOf(chooseCandidate(text, { coverage: "94%" }))).toMatch(/restarted-in-place/);
   });
 });
 
-test("patches that go round a pair move the service once each time, as a run has it", { tags: "deep" }, () => {
+test("rolling patches on a pair cause one switchover per round, as in a run", { tags: "deep" }, () => {
   const plan =
     planOf(`${alone("100000000h", "1h").replace("takeover: immediate", "takeover: 30s")}maintenance: [{kind: patching, every: 30d, takes: 30min}]
 needs: {constraints: {architectures: [active-passive], repairContracts: [four-hour], maxNodes: 2}}`);
-  // The standby first, then whoever serves; 30 days after the two half-hours the next round begins.
+  // The standby is patched first, then the primary. The next round begins 30 days after the two half-hours.
   const [pair] = plan.candidates;
   expect(pair!.downtimePerYear.mean! / ((30 * 8766) / 721)).toBeCloseTo(1, 4);
 });
 
-describe("in words that are true", () => {
-  test("where no downtime was seen, the cost is told as the most it can be", { tags: "deep" }, () => {
+describe("accurate wording", () => {
+  test("reports the cost as an upper bound if no downtime was observed", { tags: "deep" }, () => {
     const plan = planOf(`state: stateless
 needs:
   services: [{kind: stateless, demand: 3000/s, capacityPerNode: 1000/s}]
@@ -158,7 +160,7 @@ needs:
     expect(cost).not.toMatch(/none seen|at least/);
   });
 
-  test("what is nearest in a budget can recover, where that is asked", { tags: "deep" }, () => {
+  test("the nearest option within the budget can recover, if an RTO is given", { tags: "deep" }, () => {
     const plan = planOf("needs: {objectives: {rto: 60s, rpo: 0s}, downtimeCost: $300/min, budget: $8k/y}");
     const nearest = plan.options.find(({ is }) => is.includes("nearestInBudget"));
     expect(nearest?.architecture).toBe("backup-and-restore");

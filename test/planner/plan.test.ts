@@ -11,14 +11,14 @@ const FEW =
   "constraints: {repairContracts: [next-business-day], architectures: [single, backup-and-restore, active-passive, n+1]}";
 const needs = (...fields: string[]) => `needs: {${[...fields, FEW].join(", ")}}`;
 
-describe("what the essay advises", () => {
-  test("an RTO of 48 h gets the rebuild script", () => {
+describe("the recommendations of the essay", () => {
+  test("an RTO of 48 h gets backup and restore", () => {
     const found = planOf(needs("objectives: {rto: 48h}"));
     expect(advice(found)).toBe("dr: backup-and-restore of 1");
     expect(found.candidates.find(({ architecture }) => architecture === "single")?.why[0]).toContain("no copy");
   });
 
-  test("a 60 s failover gets a pair", { tags: "deep" }, () => {
+  test("an RTO of 60 s gets a pair", { tags: "deep" }, () => {
     const found = planOf(`takeover: {lognormal: {mean: 20s, sigma: 0.4}}\n${needs("objectives: {rto: 60s}")}`);
     expect(advice(found)).toBe("ha: active-passive of 2");
     expect(found.candidates.find(({ architecture }) => architecture === "backup-and-restore")).toMatchObject({
@@ -27,14 +27,14 @@ describe("what the essay advises", () => {
     });
   });
 
-  test("five similar services get one spare, a single one of them a pair", { tags: "deep" }, () => {
+  test("five similar services share one spare, and a single service gets a pair", { tags: "deep" }, () => {
     const text = (count: number) =>
       `coverage: 99.9%\n${needs(`services: [{count: ${count}}]`, "objectives: {rto: 5min}")}`;
     expect(advice(chooseCandidate(text(5)))).toBe("ha: n+1 of 6");
     expect(advice(chooseCandidate(text(1)))).toBe("ha: active-passive of 2");
   });
 
-  test("an RTO of 48 h gets a pair all the same when a minute costs $5000, and the reasons say that money decides", {
+  test("an RTO of 48 h still gets a pair at $5000 a minute, and the reasons say that cost decides", {
     tags: "deep",
   }, () => {
     const found = planOf(needs("objectives: {rto: 48h}", "downtimeCost: $5000/min"));
@@ -42,7 +42,7 @@ describe("what the essay advises", () => {
     expect(found.recommendation?.reasons.join("\n")).toMatch(/the money decides: backup-and-restore/);
   });
 
-  test("without objectives the total cost decides: one server, and no redundancy", () => {
+  test("without objectives, total cost decides: one server with no redundancy", () => {
     const found = planOf(needs());
     expect(advice(found)).toBe("none: single of 1");
     expect(found.recommendation?.wouldChangeIf).toContainEqual(
@@ -51,10 +51,10 @@ describe("what the essay advises", () => {
   });
 });
 
-describe("what would change the advice", () => {
+describe("break-even points", () => {
   const base = needs("objectives: {rto: 48h}", "downtimeCost: $20/h");
 
-  test("just below the price of downtime at which it flips the advice stands, just above it is the other", {
+  test("the recommendation holds just below the break-even downtime cost and changes just above it", {
     tags: "deep",
   }, () => {
     const flip = planOf(base).recommendation?.wouldChangeIf.find(({ input }) => input === "downtimeCost");
@@ -67,8 +67,8 @@ describe("what would change the advice", () => {
   });
 });
 
-describe("nothing feasible", () => {
-  test("an RTO nobody keeps: it is named as the obstacle, and the nearest one that works does work", {
+describe("infeasible plans", () => {
+  test("names an unattainable RTO as the obstacle, and the suggested RTO is feasible", {
     tags: "deep",
   }, () => {
     const text = needs("objectives: {rto: 5s}");
@@ -80,7 +80,7 @@ describe("nothing feasible", () => {
     expect(chooseCandidate(text, { "objectives.rto": `${way?.value}s` }).recommendation?.candidate.id).toBe(way?.to);
   });
 
-  test("a budget too small: over by how much, and the least that is enough", { tags: "deep" }, () => {
+  test("reports the excess over a small budget, and the smallest sufficient budget", { tags: "deep" }, () => {
     const text = needs("objectives: {rto: 48h}", "budget: $6000/y");
     const found = planOf(text);
     expect(found.candidates.find(({ id }) => id === "backup-and-restore/1/next-business-day")?.why).toEqual([
@@ -91,7 +91,7 @@ describe("nothing feasible", () => {
     expect(advice(chooseCandidate(text, { "needs.budget": "$6640/y" }))).toBe("dr: backup-and-restore of 1");
   });
 
-  test("where one objective is not enough, two give way, and that is enough", { tags: "deep" }, () => {
+  test("relaxes two objectives if one is not enough, and the result is feasible", { tags: "deep" }, () => {
     const text = needs("objectives: {rto: 5s}", "budget: $6000/y");
     const [way] = planOf(text).obstacle?.relaxations ?? [];
     const changes = Object.fromEntries([way, way?.after].map((change) => [change?.objective, change?.value ?? 0]));
@@ -102,7 +102,7 @@ describe("nothing feasible", () => {
     expect(chooseCandidate(text, relaxed).recommendation).not.toBeNull();
   });
 
-  test("more nines than anything has: the most there is works", { tags: "deep" }, () => {
+  test("suggests a feasible availability if the target is unattainable", { tags: "deep" }, () => {
     const text = needs("objectives: {availability: 99.99999%}");
     const found = planOf(text);
     const [way] = found.obstacle?.relaxations ?? [];
@@ -112,7 +112,7 @@ describe("nothing feasible", () => {
     ).not.toBeNull();
   });
 
-  test("an RPO shorter than the backups' interval excludes the rebuild script as it is, and settings may not change", () => {
+  test("an RPO shorter than the backup interval excludes backup and restore if settings are fixed", () => {
     const found = planOf(
       needs("objectives: {rpo: 1h}", "constraints: {architectures: [backup-and-restore], settings: false}").replace(
         `, ${FEW}`,
@@ -128,15 +128,15 @@ describe("nothing feasible", () => {
     expect(found.obstacle?.relaxations[0]?.objective).toBe("rpo");
   });
 
-  test("no node is allowed to be there", () => {
+  test("has no candidates if the node limit is too low", () => {
     const found = planOf("needs: {services: [{count: 5}], constraints: {maxNodes: 1}}");
     expect(found).toMatchObject({ recommendation: null, candidates: [] });
     expect(found.unfit.map(({ why }) => why)).toContain("5 nodes are more than the 1 allowed");
   });
 });
 
-describe("what is considered", () => {
-  test("a load that takes three nodes is for nodes that share it", { tags: "deep" }, () => {
+describe("candidates", () => {
+  test("a load that needs three nodes gets a load-sharing design", { tags: "deep" }, () => {
     const load = "services: [{kind: stateless, demand: 4000/s, capacityPerNode: 1500/s}]";
     const found = planOf(
       `needs: {${load}, objectives: {availability: 99.99%}, constraints: {repairContracts: [next-business-day]}}`,
@@ -146,7 +146,7 @@ describe("what is considered", () => {
     expect(found.unfit.find(({ architecture }) => architecture === "single")?.why).toContain("cannot carry");
   });
 
-  test("a repair contract goes with its price list", () => {
+  test("repair contracts follow the price list", () => {
     const contracts = (prices: string) =>
       new Set(
         listCandidates(`prices: ${prices}\nneeds: {}`, { environment: "none" }).candidates.map(
@@ -157,12 +157,12 @@ describe("what is considered", () => {
     expect(contracts("own-hardware")).toEqual(new Set(["four-hour", "next-business-day", "spare-on-shelf"]));
   });
 
-  test("a scenario's own repairs leave no contract to choose", () => {
+  test("a scenario's own repair times leave no contract to choose", () => {
     const found = planOf("repair: 8h\ncrews: 1\nneeds: {}");
     expect(new Set(found.candidates.map(({ repairContract }) => repairContract))).toEqual(new Set([null]));
   });
 
-  test("active-active for a service that keeps data only if the constraints name it", { tags: "deep" }, () => {
+  test("considers active-active for a stateful service only if the constraints name it", { tags: "deep" }, () => {
     const found = planOf(
       "needs: {constraints: {architectures: [active-active, active-passive], repairContracts: [four-hour]}}",
     );
@@ -170,7 +170,7 @@ describe("what is considered", () => {
     expect(planOf("needs: {}").candidates.map(({ architecture }) => architecture)).not.toContain("active-active");
   });
 
-  test("nothing on the pareto front is both dearer and longer down than something else", () => {
+  test("no candidate on the Pareto front is dominated in cost and downtime", () => {
     const { candidates, pareto } = planOf("needs: {}");
     const front = candidates.filter(({ id }) => pareto.includes(id));
     for (const one of front) {
@@ -180,7 +180,7 @@ describe("what is considered", () => {
     }
   });
 
-  test("services that differ are sized by the most demanding, and the plan says so", () => {
+  test("sizes unequal services by the most demanding, and says so", () => {
     const found = planOf(
       needs(
         "services: [{demand: 10/s, capacityPerNode: 100/s}, {demand: 90/s, capacityPerNode: 100/s, kind: stateless}]",
@@ -191,27 +191,27 @@ describe("what is considered", () => {
   });
 });
 
-describe("the contract", () => {
-  test("the same question gives the same bytes", { tags: "deep" }, () => {
+describe("the interface", () => {
+  test("is deterministic", { tags: "deep" }, () => {
     const text = needs("objectives: {rto: 5s}", "budget: $6000/y");
     expect(JSON.stringify(freshPlanOf(text))).toBe(JSON.stringify(planOf(text)));
   });
 
-  test("problems of the text come back as such, a flag's under the flag", () => {
+  test("returns input problems, attributing those of a flag to the flag", () => {
     const found = plan({ text: "needs: {objectives: {rto: 2 parsec}}", fileName: "x.yaml", catalogue });
     expect(found).toMatchObject({ problems: [{ file: "x.yaml", path: "needs.objectives.rto" }] });
     const flagged = plan({ text: "needs: {}", fileName: "x.yaml", catalogue, overrides: { "objectives.rto": "soon" } });
     expect(flagged).toMatchObject({ problems: [{ file: "--rto" }] });
   });
 
-  test("the text gives the advice first", () => {
+  test("the text starts with the recommendation", () => {
     const [first] = planText(planOf(needs("objectives: {rto: 48h}")), { colour: false, width: 100 }).split("\n");
     expect(first).toBe("Buy backup-and-restore of 1 node, next-business-day repair: disaster recovery only.");
   });
 });
 
-describe("laws", () => {
-  // Own repairs and one way to fail: four candidates, each solved in no time.
+describe("properties", () => {
+  // Own repair times and one failure mode: four candidates, each quick to solve.
   const small = "repair: {exponential: 8h}\ncrews: 1\nnode: {failures: {hardware: {life: 1y}}}\n";
   const ask = (rto: string, perHour: number) =>
     planOf(`${small}needs: {objectives: {rto: ${rto}}, downtimeCost: $${perHour}/h}`);
@@ -221,12 +221,12 @@ describe("laws", () => {
   const downOf = (found: ReturnType<typeof planOf>) =>
     found.candidates.find(({ id }) => id === found.recommendation?.candidate.id)?.unavailability.mean ?? 0;
 
-  test("a longer RTO never makes the advice dearer", { tags: "deep" }, () => {
+  test("a longer RTO never raises the recommended cost", { tags: "deep" }, () => {
     const totals = ["40s", "2min", "12h", "48h"].map((rto) => totalOf(ask(rto, 50)));
     for (const [i, total] of totals.entries()) expect(total).toBeLessThanOrEqual(totals[Math.max(0, i - 1)] ?? 0);
   });
 
-  test("dearer downtime never gets advice that is down longer", { tags: "deep" }, () => {
+  test("a higher downtime cost never raises the recommended downtime", { tags: "deep" }, () => {
     const bare = (perHour: number) =>
       planOf(`${small}state: stateless\nneeds: {objectives: {availability: 99%}, downtimeCost: $${perHour}/h}`);
     const price = fc.integer({ min: 0, max: 100_000 });

@@ -17,7 +17,7 @@ const chosen = ({ candidates, recommendation }: PlanResult) =>
 
 const style = { colour: false, width: 100 };
 
-/** Everything of a service that needs say and a scenario says elsewhere. */
+/** Service fields that live under `needs:` in a request but elsewhere in a scenario. */
 const WEB = `
 needs:
   services: [{kind: stateless, demand: 900/s, capacityPerNode: 500/s}]
@@ -33,13 +33,13 @@ needs:
   constraints: {architectures: [backup-and-restore], repairContracts: [four-hour]}
 `;
 
-describe("the advice as a scenario", () => {
+describe("the recommendation as a scenario", () => {
   it.each([
     ["what only money decides", decision("lowest-cost-no-objectives")],
     ["zones in a rack that fails", decision("rack-outage-second-rack")],
     ["a service with its load", WEB],
     ["data that is copied back", FROM_BACKUP],
-  ])("has the figures of the plan: %s", { tags: "deep" }, (_, text) => {
+  ])("reproduces the plan's metrics: %s", { tags: "deep" }, (_, text) => {
     const planned = planOf(text);
     const written = scenarioText(planned)!;
     expect(check(written)).toEqual([]);
@@ -50,7 +50,7 @@ describe("the advice as a scenario", () => {
     expect(copies * solved.cost.infrastructure).toBeCloseTo(infrastructure, 6);
   });
 
-  it("what is bought comes to the infrastructure of the plan", { tags: "deep" }, () => {
+  it("the bill of materials adds up to the plan's infrastructure cost", { tags: "deep" }, () => {
     const planned = planOf(WEB);
     const perYear = planned.recommendation!.purchases.map(
       ({ quantity, each, every }) => (quantity * each * 8766 * 3600) / every,
@@ -66,8 +66,8 @@ describe("the advice as a scenario", () => {
   });
 });
 
-describe("what is different from an earlier plan", () => {
-  it("names what was asked, then and now, and what came of it", () => {
+describe("the diff against an earlier plan", () => {
+  it("names the changed requirements and their effect", () => {
     const was = savedPlan(jsonText(planOf(decision("lowest-cost-no-objectives")))) as PlanResult;
     const is = planOf(decision("lowest-cost-no-objectives"), { downtimeCost: "$1/h" });
     const text = changesText(was, is, style);
@@ -75,7 +75,7 @@ describe("what is different from an earlier plan", () => {
     expect(text).toContain("needs.downtimeCost: $750/h → $1/h");
   });
 
-  it("says so when nothing is", () => {
+  it("says so if nothing changed", () => {
     const planned = planOf(decision("lowest-cost-no-objectives"));
     expect(changesText(planned, planned, style)).toMatch(/^The advice stays: .*the same as then/s);
   });
@@ -84,7 +84,7 @@ describe("what is different from an earlier plan", () => {
 describe("hasim plan", () => {
   const files = { "x.yaml": decision("lowest-cost-no-objectives"), "old.json": "{}" };
 
-  it("writes the advice for run, and keeps the plan for the next one", async () => {
+  it("writes the recommended scenario and saves the plan", async () => {
     const words = ["plan", "x.yaml", "--environment", "none", "--out", "plan.yaml", "--save", "new.json", "--buy"];
     const { code, stdout, files: written } = await hasim(words, files);
     expect([code, written]).toEqual([0, ["new.json", "old.json", "plan.yaml", "x.yaml"]]);
@@ -95,7 +95,7 @@ describe("hasim plan", () => {
     [["--diff", "old.json"], "holds no plan"],
     [["--buy", "--json"], "as --json does"],
     [["--out", "plan.txt"], ".yaml"],
-  ])("%j ends with a sentence", async (flags, sentence) => {
+  ])("rejects %j with a message", async (flags, sentence) => {
     const { code, stderr } = await hasim(["plan", "x.yaml", ...flags], files);
     expect(code).toBe(2);
     expect(stderr).toContain(sentence);

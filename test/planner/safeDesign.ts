@@ -14,7 +14,7 @@ export interface Listed extends Candidate {
   readonly out: Document;
 }
 
-/** Lists the candidates of a question without evaluating any. */
+/** Lists the candidates of a request without evaluating any. */
 export function listCandidates(text: string, overrides: Overrides = {}): { candidates: Listed[]; unfit: Unfit[] } {
   const asked = readQuestion({ text, fileName: "x.yaml", catalogue, overrides });
   if ("problems" in asked) throw new Error(asked.problems.map(formatProblem).join("\n"));
@@ -33,13 +33,15 @@ export function expectSafeguards({ id, scenario, design, safeguards, out }: List
   if (design.recoveryPoint === "shared" && !scenario.platform) expect(out, id).toHaveProperty("storage");
 }
 
-/** Designs whose nodes do not decide among themselves, so that a scenario cannot give them a `network:`. */
+/** Designs whose nodes do not vote among themselves, so that a scenario cannot give them a `network:`. */
 const WITHOUT_NETWORK = ["orchestrated", "training", "pilot-light", "warm-standby", "hot-standby"];
 /** Warnings that say that a safeguard is missing. */
 const UNSAFE = ["no-copy", "pair-partition-not-modelled", "two-nodes-alone", "platform-does-not-fence"];
 const SHORT_RUN = { method: "crude", maxEvents: 4000, mttfEvents: 100 } as const;
 
-/** Simulates a scenario with frequent partitions and failures of a link. Returns the split brains per year and the warnings. */
+/**
+ * Simulates a scenario with frequent partitions and link failures. Returns the split brains per year and the warnings.
+ */
 export function runWithPartitions(out: Document): { splitBrains: number; warnings: string[] } {
   const nodes = Number(out.nodes);
   const hasNetwork = nodes > 1 && !WITHOUT_NETWORK.includes(String(out.architecture));
@@ -58,7 +60,7 @@ export function runWithPartitions(out: Document): { splitBrains: number; warning
 
 const checked = new Set<string>();
 
-/** Asserts that network faults give a design no two writers, and that no warning names a missing safeguard. */
+/** Asserts that network faults cause no split brain in a design, and that no warning names a missing safeguard. */
 export function expectOneWriter({ id, out }: Listed): void {
   const { architecture, nodes, quorum, fencing, platform, takeover, detection } = out;
   const failover = JSON.stringify([architecture, nodes, quorum, fencing, platform, takeover, detection]);

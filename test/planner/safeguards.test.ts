@@ -10,13 +10,13 @@ import { hasim, somewhere } from "../cli/hasim.js";
 import { planOf } from "./ask.js";
 import { expectOneWriter, expectSafeguards, type Listed, listCandidates, runWithPartitions } from "./safeDesign.js";
 
-/** `planOf` plans with environment: none, which waives the safeguards by default. */
+/** `cachedPlan` uses `environment: none`, which waives the safeguards by default. */
 const REQUIRED = { "needs.safeguards.required": "true" };
 const style = { colour: false, width: 200 };
 /** Own failure data, so that no environment is assumed. */
 const FAILURES = "node: {failures: {hardware: {life: 1y}}}\n";
 
-/** A question about some architectures, with more scenario keys and more needs. */
+/** A request for some architectures, with additional scenario keys and needs. */
 const question = (architectures: string, scenario = "", needs = "", constraints = "maxNodes: 3"): string =>
   `${FAILURES}${scenario}\nneeds: {${needs ? `${needs}, ` : ""}constraints: {architectures: [${architectures}], repairContracts: [four-hour], ${constraints}}}`;
 
@@ -55,7 +55,7 @@ describe("every stateful candidate is safe", () => {
     expectOneWriter(pair!);
   });
 
-  it("while a pair without its safeguards has two writers in the same test", () => {
+  it("a pair without safeguards does have split brains in the same test", () => {
     expect(runWithPartitions(findPair("", "safeguards: {waive: [fencing]}").out).splitBrains).toBeGreaterThan(1);
   });
 });
@@ -85,7 +85,7 @@ describe("safeguards", () => {
     expect(listCandidates(question("single", sites)).candidates[0]!.out.storage).toHaveProperty("in", "house");
   });
 
-  it("leave three nodes the share of failovers that work as their RTO compliance", () => {
+  it("give three nodes an RTO compliance equal to the failover success rate", () => {
     const { out } = listCandidates(question("active-passive", "objectives: {rto: 10min}")).candidates.find(
       ({ nodes }) => nodes === 3,
     )!;
@@ -137,7 +137,7 @@ describe("a waived safeguard", () => {
     }
   });
 
-  it("is the way out where a constraint rules out a witness", () => {
+  it("is suggested if a constraint rules out a witness", () => {
     const { recommendation, obstacle, unfit } = planOf(
       question("quorum", "", "sites: {third: false}", "maxNodes: 2"),
       REQUIRED,
@@ -154,7 +154,7 @@ describe("a waived safeguard", () => {
   });
 });
 
-it("a restore that can fail is repeated, which lengthens the outage by that share of a restore", () => {
+it("a restore that can fail is retried, which lengthens the outage by that share of a restore", () => {
   const hoursDown = (success: string): number => {
     const backup = `{declare: immediate, provision: immediate, restore: {exponential: 10h}, success: ${success}}`;
     const text = `architecture: backup-and-restore\nenvironment: none\ndetection: immediate\n${FAILURES}backup: ${backup}`;

@@ -2,7 +2,9 @@ import { expect, it } from "vitest";
 import { plan } from "../../src/index.js";
 import { hasim } from "../cli/hasim.js";
 
-/** A repair of anything up to 100 min is over within 90.25 min in 90.25 % of the cases: a quarter of a point more than is asked. */
+/**
+ * A repair time uniform up to 100 min is within 90.25 min in 90.25% of cases, a quarter of a point more than required.
+ */
 const close = `
 state: stateless
 detection: immediate
@@ -11,14 +13,14 @@ takeover: immediate
 needs: {objectives: {rto: 90.25min}, constraints: {architectures: [single, active-active], settings: false, maxNodes: 2}}
 `;
 
-it("says what is too close to tell, and goes on when asked", { tags: "deep" }, async () => {
+it("reports an inconclusive verdict, and resolves it with --thorough", { tags: "deep" }, async () => {
   expect((await hasim(["plan", "s.yaml"], { "s.yaml": close })).stdout).toContain(
     "Too close to tell (--thorough looks longer): single/1",
   );
   expect((await hasim(["plan", "s.yaml", "--thorough"], { "s.yaml": close })).stdout).toMatch(/^Buy single/);
 });
 
-it("takes what there is today to copy as the scenario says", { tags: "deep" }, () => {
+it("assumes that the current setup has the scenario's replication mode", { tags: "deep" }, () => {
   const pair = { architecture: "active-passive", nodes: 2 };
   const { options } = plan({
     ...pair,

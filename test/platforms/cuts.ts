@@ -6,20 +6,23 @@ import { designOf } from "../../src/study/answer.js";
 import { stage } from "../../src/study/drill/playing.js";
 import { scenario } from "../scenario/catalogue.js";
 
-/** Reads a scenario given as an object, and builds its design. */
+/** Parses a scenario given as an object, and builds its design. */
 export function design(document) {
   const fitted = designOf(scenario(JSON.stringify(document)));
   if (!("design" in fitted)) throw new Error(JSON.stringify(fitted));
   return fitted;
 }
 
-/** A simulation of the scenario's experiment. */
+/** Creates a simulation of the scenario's experiment. */
 export function experimentSimulation(document) {
   const { scenario: read, design: built } = design(document);
   return stage(read, built, read.experiment).reading.simulation;
 }
 
-/** A simulation of the model that `run` and `solve` use, in which only the first wire, port or partition fails, once, at 0 s. */
+/**
+ * Creates a simulation of the model that `run` and `solve` use, in which only the first link, port or partition fails,
+ * once, at 0 s.
+ */
 export function longRunSimulation(document, activity) {
   const { model } = design(document).design;
   const index = model.activities.findIndex(({ name }) => name === activity);
@@ -27,7 +30,7 @@ export function longRunSimulation(document, activity) {
   return new Simulation(scheduled(withoutClocks(model), [once]), masterKey("cuts"));
 }
 
-/** Runs one trial to its end, and reports what became of node 1. Times are seconds; null means never. */
+/** Runs one trial to its end, and reports what happened to node 1. Times are in seconds, and null means never. */
 export function observe(simulation, trial) {
   const seen = { detected: null, restored: null, promoted: null, failover: false, twoWriters: false };
   simulation.listener = {
@@ -44,7 +47,7 @@ export function observe(simulation, trial) {
   return { ...seen, isHealthy: role.includes(Role.ACTIVE) && role.every((one) => one <= Role.ACTIVE) };
 }
 
-/** The mean of some values and its standard error. */
+/** Returns the mean of the values and its standard error. */
 export function meanAndError(values) {
   const mean = values.reduce((sum, value) => sum + Number(value), 0) / values.length;
   const variance = values.reduce((sum, value) => sum + (value - mean) ** 2, 0) / (values.length - 1);

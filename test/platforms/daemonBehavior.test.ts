@@ -13,7 +13,7 @@ import { incidents } from "./shared/clients/play.js";
 
 const TRIALS = 400;
 
-/** Runs a drill; `faults` are written as on the command line: "hostLoss kill:monitor+60s". */
+/** Runs a drill. `faults` are written as on the command line: "hostLoss kill:monitor+60s". */
 function drill(platform: Platform, faults: string, settings = "") {
   const list = faults.split(" ").map((fault) => {
     const [kind, target, lasts] = fault.split(/[:+]/);
@@ -27,7 +27,10 @@ function drill(platform: Platform, faults: string, settings = "") {
 
 type Case = [platform: Platform, faults: string, settings: string, min: number, max: number];
 
-/** Recovery is a sum of uniform times between these bounds: its mean is halfway, and its deviation at most (max − min)/√12. */
+/**
+ * Checks a recovery time that is a sum of uniform times between these bounds: its mean is the midpoint, and its
+ * standard deviation at most (max − min)/√12.
+ */
 function expectRecovery(...[platform, faults, settings, min, max]: Case): void {
   const { histogram, timeToRecover } = drill(platform, faults, settings);
   expect(histogram[0]?.to ?? min).toBeGreaterThanOrEqual(min - 1e-6);
@@ -36,8 +39,8 @@ function expectRecovery(...[platform, faults, settings, min, max]: Case): void {
   expect(Math.abs(timeToRecover.mean.mean! - (min + max) / 2)).toBeLessThan(tolerance);
 }
 
-describe("an ordered failover", () => {
-  it("of Aurora is as long as five published trials", () => {
+describe("a requested failover", () => {
+  it("matches five published trials on Aurora", () => {
     // zatoima.github.io/en/aws-aurora-failover-time-test: 13, 11, 16, 10 and 12 s at a client; standard error 1.03 s.
     expect(Math.abs(drill("aurora", "stop").timeToClients.mean.mean! - 12.4)).toBeLessThan(1.03);
   });
@@ -58,7 +61,7 @@ describe("an ordered failover", () => {
   it.each([
     ["cloudnativepg", 7],
     ["repmgr", 5],
-  ])("is what planned work uses on %s", (platform, seconds) => {
+  ])("is used for planned work on %s", (platform, seconds) => {
     const text = `architecture: active-passive\nplatform: ${platform}\nobjectives: {rtoAt: server}`;
     const [{ recovery }] = onPlatform(scenario(text)).spec.byPlatform!.stop.incidents!;
     expect(recovery.mean).toBeCloseTo(seconds, 0);
@@ -66,27 +69,27 @@ describe("an ordered failover", () => {
 });
 
 it.each<Case>([
-  // The smart shutdown, a fast one of 1 to 3 s and a promotion of 2 to 8 s.
+  // The smart shutdown, a fast shutdown of 1 to 3 s and a promotion of 2 to 8 s.
   ["cloudnativepg", "stop", "", 183, 191],
   ["cloudnativepg", "stop", "smartShutdownTimeout: 20s", 23, 31],
   ["cloudnativepg", "stop", "connectionsClose: 10s", 13, 21],
-  // The old pod exits, at the latest at the end of its grace period; the new one starts in 5 to 30 s.
+  // The old pod exits by the end of its grace period, and the new one starts in 5 to 30 s.
   ["kubernetes", "stop", "workload: statefulset, shutdown: 10min", 35, 60],
   ["kubernetes", "stop", "workload: volume, shutdown: 20s", 25, 50],
   ["kubernetes", "stop", "shutdown: 20s", 5, 30],
 ])("a shutdown waits for clients: %s %s %s", expectRecovery);
 
-describe("a failover waits for the member that decides on it", () => {
+describe("a failover waits for its coordinator", () => {
   it.each<Case>([
     // Not ready in 40 to 55 s, evicted after 300 s, started in 5 to 30 s, leader in 15 to 17 s; 2 s for the status, 16 s of lease, promotion.
     ["cloudnativepg", "hostLoss hostLoss:operator", "", 380, 428],
-    // A standby operator leads long before the primary's node is not ready.
+    // A standby operator becomes leader long before the primary's node is NotReady.
     ["cloudnativepg", "hostLoss hostLoss:operator", "operators: 2", 60, 81],
     ["cloudnativepg", "hostLoss kill:operator+200s", "", 220, 226],
-    // The monitor's 10 s of grace, the standby's report, 30 s for the demotion, promotion.
+    // The monitor's startup grace of 10 s, the standby's report, 30 s for the demotion, and the promotion.
     ["pg-auto-failover", "kill kill:monitor+100s", "", 140.85, 143.05],
     ["orchestrator", "kill kill:orchestrator+100s", "", 102, 107],
-    // An election, then the whole timeout anew.
+    // An election, and then the full timeout again.
     ["kubernetes", "hostLoss hostLoss:controller-manager", "", 368, 402],
     ["nomad", "hostLoss hostLoss:leader", "", 307.5, 334],
     ["kafka", "kill kill:controller", "", 11, 13.125],
@@ -94,7 +97,7 @@ describe("a failover waits for the member that decides on it", () => {
   ])("%s %s %s", expectRecovery);
 
   it("Ceph marks a killed OSD down only after the monitors' election", () => {
-    // A lease of 7 to 10 s, 5 s of election (twice in one of ten), a commit, peering.
+    // A lease of 7 to 10 s, an election of 5 s (twice in one of ten cases), a commit and peering.
     const { mean } = drill("ceph", "kill kill:monitor").timeToRecover.mean;
     expect(Math.abs(mean! - (8.5 + 5.5 + 0.35 + 1.5))).toBeLessThan((4 * 1.8) / Math.sqrt(TRIALS));
   });
@@ -103,9 +106,9 @@ describe("a failover waits for the member that decides on it", () => {
   it.each([
     ["kill", [16.2, 14.02, 16.31, 13.75]],
     ["freeze", [28.69, 27.08, 26.32, 30.84]],
-  ])("Ceph takes as long as measured when %s hits an OSD and the leading monitor", (fault, measured) => {
+  ])("Ceph matches the measured time when %s hits an OSD and the lead monitor", (fault, measured) => {
     const { mean } = drill("ceph", `${fault} ${fault}:monitor`, "osds: 1").timeToRecover.mean;
-    // Three standard errors of four trials that deviate by about 2 s.
+    // Three standard errors of four trials with a standard deviation of about 2 s.
     expect(Math.abs(mean! - measured.reduce((sum, time) => sum + time) / 4)).toBeLessThan(3);
   });
 
@@ -115,7 +118,7 @@ describe("a failover waits for the member that decides on it", () => {
     ["etcd", "hostLoss hostLoss:member-2"],
   ])("%s %s never recovers", (platform, faults) => expect(drill(platform, faults).notRecovered).toBe(TRIALS));
 
-  it("a fault whose model has no members is refused with one", () => {
+  it("rejects a member target for a fault whose model has no members", () => {
     const faults = "[{kind: dcsCut, for: 1min}, {kind: kill, target: etcd-leader}]";
     expect(problems(`drill: {platform: patroni, faults: ${faults}}`)[0]).toContain("is not modeled");
   });
@@ -123,7 +126,7 @@ describe("a failover waits for the member that decides on it", () => {
 
 describe("an epoch lease of CockroachDB", () => {
   it("is not acquired before an election has ended", () => {
-    // The first of two election timeouts of 2 to 4 s ends after 2⅔ s on average, with a deviation of 0.47 s.
+    // The first of two election timeouts of 2 to 4 s fires after 2⅔ s on average, with a standard deviation of 0.47 s.
     const { mean } = drill("cockroachdb", "kill", "leases: epoch, leaseDuration: 1s").timeToRecover.mean;
     expect(Math.abs(mean! - (2 + 2 / 3 + 0.006))).toBeLessThan((4 * 0.47) / Math.sqrt(TRIALS));
   });
@@ -135,7 +138,7 @@ describe("an epoch lease of CockroachDB", () => {
 describe("a value that the daemon accepts", () => {
   it.each<Case>([
     ["repmgr", "kill", "attempts: 0", 0.2, 2.6],
-    // TCP's 127 s, six attempts of 2 s with 10 s between them, a last look.
+    // TCP's 127 s, six attempts of 2 s with 10 s between them, and a final check.
     ["repmgr", "hostLoss", "connectTimeout: 0s", 191.2, 193.6],
   ])("%s %s %s", expectRecovery);
 
@@ -164,7 +167,7 @@ it.each<[Platform, string, string]>([
   ["keepalived", "databaseKill", "trackScript: false"],
   ["kubernetes", "freeze", "livenessProbe: false"],
 ])(
-  "%s says that it does not assume the daemon's default, with which %s is not recovered: %s",
+  "%s warns that it assumes a non-default setting, and does not recover from %s with %s",
   (platform, fault, setting) => {
     const assumed = drill(platform, fault);
     expect(assumed.notRecovered).toBe(0);
@@ -174,7 +177,7 @@ it.each<[Platform, string, string]>([
   },
 );
 
-describe("a client setting that the user gave", () => {
+describe("a client setting that the user specified", () => {
   const CHANGED = {
     attached: 0.01,
     silenceFrom: 0.001,
@@ -190,7 +193,7 @@ describe("a client setting that the user gave", () => {
     jitter: 0.5,
   };
 
-  it("is covered here", () => expect(Object.keys(CHANGED)).toEqual(Object.keys(clientsSettings.shape)));
+  it("has a test value here", () => expect(Object.keys(CHANGED)).toEqual(Object.keys(clientsSettings.shape)));
 
   it.each<[Platform, object]>([
     ["kubernetes", {}],
@@ -201,7 +204,7 @@ describe("a client setting that the user gave", () => {
     ["mongodb", {}],
     ["kafka", { struck: "controller" }],
   ])(
-    "changes nothing where it is reported as unused, and something on a kill where it is not: %s %j",
+    "has no effect if it is reported as unused, and otherwise changes the outcome of a kill: %s %j",
     (name, changes) => {
       const base = withDefaults(protocolOf(name).defaults, changes);
       for (const fault of ["kill", "hostLoss"] as const) {
@@ -231,7 +234,7 @@ describe("a client setting that the user gave", () => {
     expect(warnings.map(({ text }) => text)).toEqual(reason ? [expect.stringContaining(reason)] : []);
   });
 
-  it("is named with the reason in a drill and over the years", async () => {
+  it("is reported with the reason, in a drill and in a long run", async () => {
     const brief = await hasim(["drill", "--platform", "rds", "--fault", "kill", "--set", "clients.silenceTo=5min"]);
     expect(brief.stdout).toContain("clients.silenceTo has no effect on kill: requests fail at once");
     const text = "architecture: active-passive\nplatform: {name: kubernetes, settings: {clients: {connect: 1min}}}";
@@ -239,13 +242,13 @@ describe("a client setting that the user gave", () => {
   });
 });
 
-it.each(["corosync", "pacemaker", "proxmox"])("%s takes 384 nodes, not 385", (name) => {
+it.each(["corosync", "pacemaker", "proxmox"])("%s accepts 384 nodes and rejects 385", (name) => {
   const text = (nodes: number) => `architecture: n+1\nnodes: ${nodes}\nplatform: ${name}`;
   expect(scenario(text(384)).spec.nodes).toBe(384);
   expect(problems(text(385))[0]).toContain("at most 384 nodes, not 385");
 });
 
-it("a list that is too long is refused by its length", () => {
+it("rejects a list that is too long, and states its length", () => {
   const faults = JSON.stringify(new Array(201).fill({ kind: "kill" }));
   expect(problems(`drill: {platform: etcd, faults: ${faults}}`)[0]).toContain("may have at most 200 entries, not 201");
 });

@@ -14,7 +14,7 @@ function times(platform: Platform, fault: FaultKind, changes: object, incidents 
   return predict(incident({ ...defaults, ...changes }, fault), incidents);
 }
 
-/** By hand, from the settings. */
+/** Bounds computed by hand from the settings. */
 const detections: readonly [Platform, FaultKind, settings: object, from: number, to: number][] = [
   ["kubernetes", "freeze", {}, 21, 31],
   ["kubernetes", "freeze", { probeTimeout: 15 }, 45, 55],
@@ -36,7 +36,7 @@ it.each(detections)("%s, %s, %j is detected after %f to %f s", (platform, fault,
   }
 });
 
-it("a StatefulSet on Longhorn can be back after 6 min 17 s, as was seen", () => {
+it("a StatefulSet on Longhorn can recover in the observed 6 min 17 s", () => {
   const { ttr } = times("kubernetes", "hostLoss", {
     workload: "statefulset",
     freedBy: "storageDriver",
@@ -46,13 +46,13 @@ it("a StatefulSet on Longhorn can be back after 6 min 17 s, as was seen", () => 
   expect(ttr.at(-15)).toBeGreaterThan(377);
 });
 
-describe("a fault of the disk", () => {
+describe("a disk fault", () => {
   const drilled = (text: string) => {
     const read = scenario(`drill: {${text}, trials: 10}`);
     return playDrill(read, read.drill!);
   };
 
-  it("is told with its source, or as assumed", () => {
+  it("is described with its source, or labeled as assumed", () => {
     expect(drilled("platform: consul, fault: diskSlow")).toMatchObject({
       failovers: 0,
       notRecovered: 10,
@@ -67,7 +67,7 @@ describe("a fault of the disk", () => {
     });
   });
 
-  it("that the platform never sees lasts until a person takes over", () => {
+  it("that the platform never detects lasts until an operator fails over", () => {
     const { outageDuration } = answered(
       `architecture: active-passive\nmanualRecovery: 20min\ntakeover: 30s\ncoverage: 100%
 node: {failures: {disk: {life: 100d, repair: 2h, detection: 1min}}}\nplatform: {name: patroni, faults: {disk: diskFull}}`,
@@ -77,7 +77,7 @@ node: {failures: {disk: {life: 100d, repair: 2h, detection: 1min}}}\nplatform: {
   });
 });
 
-describe("checks as the detection of a scenario", () => {
+describe("health checks as a scenario's detection", () => {
   const pair = (check: string) => `architecture: active-passive\ndetection: {check: {every: 10s, misses: 3, ${check}}}`;
 
   it.each([
@@ -85,27 +85,27 @@ describe("checks as the detection of a scenario", () => {
     ["timeout: 0s", 25],
     ["timeout: 5s, fixedRate: true", 30],
     ["timeout: 63s, fixedRate: true", 194],
-  ])("%s take %f s on average", (check, mean) => {
+  ])("with %s take %f s on average", (check, mean) => {
     expect(scenario(pair(check)).spec.classes[0]!.modes[0]!.detection.mean).toBe(mean);
   });
 
-  it("name a slip of the pen where it is", () => {
+  it("report a misspelled key at its path", () => {
     expect(problems(pair("timout: 5s")).join()).toMatch(/detection\.check\.timout.*timeout/);
   });
 });
 
-describe("several masters of Redis Cluster at once", () => {
-  it("are replaced only while a majority lives (redis issue 1868)", () => {
+describe("several Redis Cluster masters lost at once", () => {
+  it("are replaced only while a majority survives (redis issue 1868)", () => {
     expect(times("redis-cluster", "kill", { lost: 2 }).ttd[0]).toBe(NEVER);
     expect(times("redis-cluster", "kill", { lost: 2, masters: 4, nodes: 8 }).ttd[0]).toBe(NEVER);
     expect(times("redis-cluster", "kill", { lost: 2, masters: 5, nodes: 10 }).ttr.at(-1)).toBeLessThan(NEVER);
   });
 
-  it("now and then leave a replica waiting a minute longer (redis issue 3770)", () => {
+  it("sometimes leave a replica waiting a minute longer (redis issue 3770)", () => {
     const { ttr } = times("redis-cluster", "hostLoss", { lost: 20, masters: 60, nodes: 120 }, 200);
     const late = ttr.filter((time) => time > 28);
     expect(late[0]).toBeGreaterThan(15 + 60);
-    // Seen twice in nine: between these at 95 %.
+    // Observed in 2 of 9 trials. These bounds are the 95% confidence interval.
     expect(late.length / 200).toBeGreaterThan(0.028);
     expect(late.length / 200).toBeLessThan(0.6);
   });

@@ -8,7 +8,7 @@ import { haproxyReading, judgedOf } from "./settings.js";
 const times = (fault: FaultKind, changes: Partial<SettingsOf<"haproxy">> = {}) =>
   predict(PLATFORMS.haproxy.incident({ ...PLATFORMS.haproxy.defaults, ...changes }, fault), 2000);
 
-/** Every time between the two, both reached within a hundredth of the interval. */
+/** Checks that all times lie within the bounds and come within 0.02 s of both. */
 function expectBetween(seen: readonly number[], least: number, most: number): void {
   expect(seen[0]).toBeGreaterThanOrEqual(least);
   expect(seen[0]).toBeLessThan(least + 0.02);
@@ -16,28 +16,28 @@ function expectBetween(seen: readonly number[], least: number, most: number): vo
   expect(seen.at(-1)).toBeGreaterThan(most - 0.02);
 }
 
-describe("a health check", () => {
-  it("counts refused checks, an interval apart", () => {
+describe("an HAProxy health check", () => {
+  it("counts refused checks, one interval apart", () => {
     expectBetween(times("kill").ttd, 4, 6);
     expectBetween(times("kill", { inter: 0.5, fall: 2 }).ttd, 0.5, 1);
     expectBetween(times("stop", { inter: 1, fall: 1 }).ttd, 0, 1);
   });
 
-  it("waits an interval for each silent check as well", () => {
+  it("also waits one interval for each unanswered check", () => {
     expectBetween(times("partition").ttd, 10, 12);
     expectBetween(times("linkDown", { inter: 1, fall: 4 }).ttd, 7, 8);
   });
 
-  it("never sees a frozen server when all it asks for is a connection", () => {
+  it("never detects a frozen server if it only connects", () => {
     expect(times("freeze").ttd[0]).toBe(Number.POSITIVE_INFINITY);
     expectBetween(times("freeze", { asks: "answer" }).ttd, 10, 12);
   });
 
-  it("asks again sooner after a failure with fastinter", () => {
+  it("retries sooner after a failure with fastinter", () => {
     expectBetween(times("kill", { fastinter: 0.1 }).ttd, 0.2, 2.2);
   });
 
-  it("bounds the connection and the answer apart with timeout check", () => {
+  it("has separate connect and read timeouts with timeout check", () => {
     const bounded = { inter: 10, fall: 2, timeoutConnect: 4, timeoutCheck: 1, asks: "answer" } as const;
     expect(times("partition", bounded).ttd[0]).toBeGreaterThanOrEqual(18);
     expect(times("partition", bounded).ttd.at(-1)).toBeLessThanOrEqual(28);
@@ -46,9 +46,9 @@ describe("a health check", () => {
   });
 });
 
-it("predicts HAProxy as measured", () => {
+it("matches the measurements of HAProxy", () => {
   const judged = judgedOf(haproxyReading);
   expect(judged).toHaveLength(4);
-  // The silent backend sits in the upper half of its bounds, unexplained, yet not beyond what the judge lets pass.
+  // The unresponsive backend falls in the upper half of its bounds. That is unexplained, but within the tolerance.
   expect(misses(judged)).toEqual([]);
 });

@@ -3,7 +3,7 @@ import { log } from "../../src/kernel/math/maths.js";
 import { type Judged, misses, type Times } from "./judge.js";
 import { etcdReading, judgedOf, keepalivedReading } from "./settings.js";
 
-/** Every predicted time changed, in each setting and fault by itself. */
+/** Applies a distortion to the predicted times of each setting and fault. */
 function distorted(judged: readonly Judged[], change: (times: readonly number[], row: Judged) => number[]): Judged[] {
   const changed = (times: readonly number[], row: Judged): number[] => [...change(times, row)].sort((a, b) => a - b);
   return judged.map((row) => {
@@ -25,8 +25,8 @@ const distortions: readonly [string, (times: readonly number[]) => number[]][] =
 describe.each([
   ["etcd", judgedOf(etcdReading)],
   ["keepalived", judgedOf(keepalivedReading)],
-] as const)("the judge of %s", (_, judged) => {
-  it("accepts the mechanism", () => {
+] as const)("the goodness-of-fit test for %s", (_, judged) => {
+  it("accepts the model", () => {
     expect(judged.length).toBeGreaterThan(0);
     expect(misses(judged)).toEqual([]);
   });
@@ -35,19 +35,19 @@ describe.each([
     expect(misses(distorted(judged, change))).not.toEqual([]);
   });
 
-  it("accepts what differs by less than the machine resolves", () => {
+  it("accepts a difference below the measurement resolution", () => {
     expect(misses(distorted(judged, (times) => times.map((time) => time + 0.03)))).toEqual([]);
   });
 });
 
-it("the judge of etcd rejects elections without split votes", () => {
+it("the goodness-of-fit test for etcd rejects elections without split votes", () => {
   const judged = judgedOf(etcdReading);
   const once = distorted(judged, (times, { secondMode = 0 }) => times.filter((time) => time <= secondMode));
   const rejected = misses(once).filter(({ what }) => what.startsWith("second mode"));
   expect(rejected.map(({ where }) => where)).toContain("n3_hb100_et1000 × sigkill_leader");
 });
 
-it("what was never predicted is missed", () => {
+it("reports a mismatch if a measured event is never predicted", () => {
   const measured = { system: "x", setting: "a", fault: "b", ttd: [], ttr: Array.from({ length: 20 }, (_, i) => i) };
   const never = [Number.POSITIVE_INFINITY];
   expect(misses([{ measured, predicted: { ttd: never, ttr: never } }]).map(({ where }) => where)).toContain("a × b");

@@ -7,13 +7,13 @@ import { clopperPearson } from "../../src/kernel/statistics/shares/clopperPearso
 import { playIncident } from "../../src/solvers/simulation/drill/incident.js";
 import { Simulation } from "../../src/solvers/simulation/simulation.js";
 
-/** Times of one kind of fault under one setting, in seconds from the fault, sorted. */
+/** Sorted times to detect and to recover for one fault under one setting, in seconds from the fault. */
 export interface Times {
   readonly ttd: readonly number[];
   readonly ttr: readonly number[];
 }
 
-/** What was measured; a figure that was not seen in every trial is empty. */
+/** Measured times. A metric with too few observations is empty. */
 export interface Measured extends Times {
   readonly system: string;
   readonly setting: string;
@@ -23,24 +23,27 @@ export interface Measured extends Times {
 export interface Judged {
   readonly measured: Measured;
   readonly predicted: Times;
-  /** Where the second mode of the time to detect begins, in seconds, where there is one. */
+  /** Where the second mode of the detection time begins, in seconds, if there is one. */
   readonly secondMode?: number;
 }
 
-/** What of one setting and fault misses: rows are named so that a known miss can be listed, not loosened away. */
+/**
+ * A mismatch for one setting and fault. It is named so that a known one can be listed instead of loosening the
+ * tolerance.
+ */
 export interface Miss {
-  /** "setting × fault"; the pooled test has the system alone. */
+  /** "setting × fault", or the system's name for the pooled test. */
   readonly where: string;
   readonly what: string;
 }
 
 const LEAST_TRIALS = 20;
 const FIGURES = ["ttd", "ttr"] as const;
-/** Nothing closer than this means anything on the machine that measured. */
+/** Resolution of the measurements in seconds. Smaller differences are meaningless. */
 const RESOLUTION = 0.05;
 const KS_LEVEL = 0.005;
 
-/** Every setting and fault of a system with at least 20 trials, or `least`. */
+/** Loads the measurements of every setting and fault of a system that has at least `min` trials (default 20). */
 export function measuredOf(system: string, least = LEAST_TRIALS): Measured[] {
   const text = readFileSync(new URL("../fixtures/failovers.csv", import.meta.url), "utf8");
   const rows = text.split("\n").map((line) => line.split(","));
@@ -59,7 +62,7 @@ export function measuredOf(system: string, least = LEAST_TRIALS): Measured[] {
     .filter(({ ttd, ttr }) => ttd.length > 0 || ttr.length > 0);
 }
 
-/** Plays incidents of a model with a fixed seed. What never happens takes for ever. */
+/** Simulates incidents of a model with a fixed seed. An event that never happens gets an infinite time. */
 export function predict(model: Model, incidents = 4000): Times {
   const simulation = new Simulation(model, masterKey("judge"));
   const ttd: number[] = [];
@@ -72,12 +75,18 @@ export function predict(model: Model, incidents = 4000): Times {
   return { ttd: sorted(ttd), ttr: sorted(ttr) };
 }
 
-/** Everything in which the predictions of one system and what was measured disagree beyond chance and resolution. */
+/**
+ * Returns every disagreement between a system's predictions and measurements that exceeds chance and the measurement
+ * resolution.
+ */
 export function misses(system: readonly Judged[]): Miss[] {
   return [...system.flatMap(quantileMisses), ...system.flatMap(secondModeMisses), ...pooledMisses(system)];
 }
 
-/** Each predicted p5, p50, p95 within the measured 99 % order-statistic interval widened by 0.1 s + 5 %. */
+/**
+ * Checks that the predicted p5, p50 and p95 lie within the measured 99% order-statistic interval, widened by 0.1 s +
+ * 5%.
+ */
 function quantileMisses({ measured, predicted }: Judged): Miss[] {
   const where = rowName(measured);
   return FIGURES.filter((figure) => measured[figure].length > 0).flatMap((figure) =>
@@ -95,7 +104,7 @@ function quantileMisses({ measured, predicted }: Judged): Miss[] {
   );
 }
 
-/** The predicted share of the second mode within the measured 99 % Clopper-Pearson interval. */
+/** Checks that the predicted weight of the second mode lies within the measured 99% Clopper-Pearson interval. */
 function secondModeMisses({ measured, predicted, secondMode }: Judged): Miss[] {
   if (secondMode === undefined) return [];
   const beyond = (times: readonly number[]): number => times.filter((time) => time > secondMode).length;
@@ -106,9 +115,10 @@ function secondModeMisses({ measured, predicted, secondMode }: Judged): Miss[] {
 }
 
 /**
- * The pooled values F(x) of a system, F predicted, against the uniform law: moved 50 ms up they must not look too
- * early, moved 50 ms down not too late, each by a one-sided Kolmogorov-Smirnov test. Rows whose measured spread is
- * below twice the resolution say nothing here (their F is 0 or 1) and would water the others down.
+ * Tests a system's pooled values F(x), where F is the predicted CDF, for uniformity with two one-sided
+ * Kolmogorov-Smirnov tests: shifted 50 ms later they must not look too early, and shifted 50 ms earlier not too late.
+ * Rows whose measured spread is below twice the resolution are skipped, because their F is 0 or 1 and would dilute the
+ * others.
  */
 function pooledMisses(system: readonly Judged[]): Miss[] {
   return FIGURES.flatMap((figure) => {
@@ -129,14 +139,17 @@ function pooledMisses(system: readonly Judged[]): Miss[] {
   });
 }
 
-/** One-sided: are the values smaller than uniform ones? P(sup Fₙ − t ≥ d) ≤ exp(−2nd²), P. Massart 1990. */
+/**
+ * Tests whether the values are smaller than uniform ones, using the one-sided bound P(sup Fₙ − t ≥ d) ≤ exp(−2nd²)
+ * (Massart, 1990).
+ */
 function ksMiss(name: string, values: readonly number[]): string[] {
   const distance = Math.max(0, ...sorted(values).map((value, i) => (i + 1) / values.length - value));
   const p = exp(-2 * values.length * distance * distance);
   return p < KS_LEVEL ? [`${name}: Kolmogorov-Smirnov ${distance.toFixed(3)} of ${values.length}`] : [];
 }
 
-/** The share of sorted times below a value, by bisection. */
+/** Returns the fraction of sorted times below a value, by binary search. */
 function shareBelow(times: readonly number[], value: number): number {
   let low = 0;
   let high = times.length;

@@ -5,7 +5,7 @@ import { type Platform, platformNamed } from "../../src/platforms/registry.js";
 import { predict } from "./judge.js";
 import { protocolOf } from "./protocolOf.js";
 
-/** What the machine that measured can tell apart, in seconds. */
+/** Resolution of the measurements, in seconds. */
 const RESOLUTION = 0.5;
 
 const rows = readFileSync(new URL("../fixtures/loopback.csv", import.meta.url), "utf8")
@@ -20,7 +20,7 @@ const measured = [...new Set(rows.map(nameOf))].map(
   (name) => [name, rows.filter((row) => nameOf(row) === name)] as const,
 );
 
-/** "members=3 preVote=false" in the words of the platform's own settings. */
+/** Parses text such as "members=3 preVote=false" into the platform's settings. */
 function settingsOf(platform: Platform, text: string): object {
   const given = text
     .split(" ")

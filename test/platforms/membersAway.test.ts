@@ -15,7 +15,7 @@ const until = (member: number, lasts: number, kind: Absence["kind"] = "kill"): A
   lasts,
 });
 
-/** Four sentinels of which two must agree, and three elect. */
+/** Four sentinels: two must agree on ODOWN, and three must vote. */
 const four = { ...PLATFORMS.sentinel.defaults, sentinels: 4, quorum: 2, downAfter: 1, failoverTimeout: 10 };
 const sentinels = (absences: readonly Absence[], changes = {}, incidents = 2000) =>
   predict(PLATFORMS.sentinel.incident({ ...four, ...changes }, "kill", undefined, absences), incidents);
@@ -25,13 +25,13 @@ const rows = readFileSync(new URL("../fixtures/sentinelMembers.csv", import.meta
   .filter((line) => /^\d/.test(line))
   .map((line) => line.split(","));
 
-describe("four sentinels, two of them away with the master, one back later", { tags: "deep" }, () => {
+describe("four sentinels, of which two go down with the master and one returns", { tags: "deep" }, () => {
   it.each([
     ["5", "killed"],
     ["6", "killed"],
     ["15", "killed"],
     ["15", "frozen"],
-  ])("after %s s, %s: as real daemons", (back, how) => {
+  ])("matches real daemons when it returns after %s s, %s", (back, how) => {
     const seen = rows.filter((row) => row[0] === back && row[1] === how).map((row) => Number(row[2]));
     expect(seen.length).toBeGreaterThanOrEqual(6);
     const ttr = seen.sort((a, b) => a - b);
@@ -40,32 +40,33 @@ describe("four sentinels, two of them away with the master, one back later", { t
     expect(misses([{ measured, predicted: sentinels(absences) }])).toEqual([]);
   });
 
-  it("nothing happens until one returns, and then only after twice failover-timeout, where it was gone too long to promote", {
+  it("fails over only after it returns, and twice failover-timeout later if the replicas are too stale for it", {
     tags: "deep",
   }, () => {
-    // The first stands at 1 s + 2 to 4 ticks of at most 0.1 s, and counts as begun up to a second later. It gives up; the one that
-    // is back at 100 s breaks off its own failover at about 101.3 s, and all are barred for 2 × 30 s from then.
+    // The first sentinel campaigns after 1 s + 2 to 4 ticks of at most 0.1 s, with a recorded start up to a second
+    // later, and aborts. The one that returns at 100 s aborts its own failover at about 101.3 s, and none may retry for
+    // 2 × 30 s from then.
     const { ttr } = sentinels([until(2, 100), never(3)], { failoverTimeout: 30 });
     expect(ttr[0]).toBeGreaterThan(101 + 60);
     expect(ttr.filter((time) => time < 103 + 60 + 0.5).length / ttr.length).toBeGreaterThan(0.5);
-    // Where one of the barred is first the next round works; where the returned one is, it breaks off once more.
+    // The next round succeeds if one of the original sentinels campaigns first. The returned one would abort again.
     for (const time of ttr) expect((time - 101) % 60).toBeLessThan(((time - 101) / 60) * 2);
   });
 
-  it("one that is started anew within nine times down-after promotes at once: it is not barred", () => {
+  it("promotes at once if a sentinel restarts within nine times down-after, because it has no retry delay", () => {
     const { ttr } = sentinels([until(2, 100), never(3)], { downAfter: 30, failoverTimeout: 180 });
     expect(ttr[0]).toBeGreaterThan(100 + 30);
     expect(ttr.at(-1)).toBeLessThan(100 + 30 + 1 + 7 * 0.1);
   });
 
-  it("never ends when nobody returns, and is told so", () => {
+  it("never recovers if none returns", () => {
     const { ttd, ttr } = sentinels([never(2), never(3)], {}, 50);
     expect(ttd.at(-1)).toBeLessThan(1.3);
     expect(ttr[0]).toBe(Number.POSITIVE_INFINITY);
   });
 });
 
-it("a fifth sentinel that is away leaves a quorum of two and a majority, and every time as it was", () => {
+it("five sentinels with one down and a quorum of two take as long as four", () => {
   const five = { ...PLATFORMS.sentinel.defaults, sentinels: 5, downAfter: 1 };
   const with4 = predict(PLATFORMS.sentinel.incident({ ...five, sentinels: 4 }, "kill"), 4000);
   const with5 = predict(PLATFORMS.sentinel.incident(five, "kill", undefined, [never(4)]), 4000);
@@ -73,19 +74,19 @@ it("a fifth sentinel that is away leaves a quorum of two and a majority, and eve
   expect(misses([{ measured, predicted: with5 }])).toEqual([]);
 });
 
-describe("an etcd that lost its leader and its majority", () => {
+describe("an etcd cluster that lost its leader and its majority", () => {
   const five = { ...PLATFORMS.etcd.defaults, members: 5 };
   const away = (lasts: number) => [until(0, lasts), never(1)];
 
-  it("elects when one is back: not before, and within what an election takes", () => {
+  it("elects a leader only after a member returns, and within the time of an election", () => {
     const { ttr } = predict(PLATFORMS.etcd.incident(five, "kill", undefined, away(20)), 2000);
     expect(ttr[0]).toBeGreaterThan(20);
-    // Timeouts are 10 to 19 ticks of 100 ms; rounds in which votes are split add one each.
+    // Timeouts are 10 to 19 ticks of 100 ms, and each split vote adds one timeout.
     expect(ttr.filter((time) => time < 20 + 2).length / ttr.length).toBeGreaterThan(0.75);
     expect(ttr.at(-1)).toBeLessThan(20 + 10 * 2);
   });
 
-  it("of five with one away it is the election of four, and with two away there is none", () => {
+  it("with one of five down elects like four members, and with two down never elects", () => {
     const four = predict(PLATFORMS.etcd.incident({ ...PLATFORMS.etcd.defaults, members: 4 }, "kill"), 4000);
     const oneAway = predict(PLATFORMS.etcd.incident(five, "kill", undefined, [never(0)]), 4000);
     // Three followers are left in both, and all three must vote.
@@ -96,13 +97,13 @@ describe("an etcd that lost its leader and its majority", () => {
   });
 });
 
-describe("of every platform with members", () => {
+describe("every platform with members", () => {
   const withMembers = Object.values(PLATFORMS).filter(({ members }) => members !== undefined);
 
-  it("there are some", () => expect(withMembers.map(({ name }) => name)).toContain("etcd"));
+  it("includes etcd", () => expect(withMembers.map(({ name }) => name)).toContain("etcd"));
 
   it.each(withMembers.map(({ name }) => name))(
-    "%s ends, or is known never to, whoever is away and for how long",
+    "%s terminates for any absences, and recovers if all members return",
     (name) => {
       const protocol = protocolOf(name as keyof typeof PLATFORMS);
       const { names, faults } = protocol.members!(protocol.defaults);
@@ -125,10 +126,10 @@ describe("of every platform with members", () => {
   );
 });
 
-describe("as a scenario says it", () => {
+describe("member absences in a scenario", () => {
   const drill = (faults: string, platform = "sentinel") => `drill:\n  platform: ${platform}\n  faults: ${faults}\n`;
 
-  it("members by name, from when and for how long", () => {
+  it("name the member, the start and the duration", () => {
     const { absences, fault } = scenario(
       drill("[{kind: hostLoss}, {kind: kill, target: sentinel-2, at: 10s, for: 1min}]"),
     ).drill!;
@@ -147,15 +148,15 @@ describe("as a scenario says it", () => {
       "[{kind: kill}, {kind: kill, target: sentinel-2, for: 9s}, {kind: kill, target: sentinel-2, at: 3s}]",
       "is away already",
     ],
-  ])("%s is refused: %s", (faults, why) => expect(problems(drill(faults)).join("\n")).toContain(why));
+  ])("rejects %s: %s", (faults, why) => expect(problems(drill(faults)).join("\n")).toContain(why));
 
-  it("a platform whose other members are not modeled says so", () => {
+  it("are rejected on a platform whose other members are not modeled", () => {
     expect(problems(drill("[{kind: kill}, {kind: kill, target: backup}]", "keepalived")).join("\n")).toContain(
       "is not modeled for keepalived",
     );
   });
 
-  it("neither no fault nor both ways of saying it", () => {
+  it("need exactly one of fault and faults", () => {
     expect(problems("drill: {platform: etcd}").join("\n")).toContain("is missing");
     expect(problems("drill: {platform: etcd, fault: kill, faults: [{kind: kill}]}").join("\n")).toContain("keep one");
   });

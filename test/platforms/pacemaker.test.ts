@@ -15,26 +15,27 @@ const times = (fault: FaultKind, changes: Partial<SettingsOf<"pacemaker">> = {})
     2000,
   );
 
-describe("a resource of Pacemaker", () => {
-  it("starts elsewhere after the ring has its new membership, half of the time a second later", () => {
+describe("a Pacemaker resource", () => {
+  it("starts elsewhere after the new ring membership, a second later in half of the trials", () => {
     const { ttd, ttr } = times("partition");
     expect(ttd).toEqual(predict(PLATFORMS.corosync.incident(ring, "partition"), 2000).ttd);
-    // Two nodes: token 3 s less up to 561 ms of hold, consensus 3.6 s, 4 ms; then 0.14 to 0.23 s, and the pause.
+    // Two nodes: a token timeout of 3 s minus up to 561 ms of hold time, 3.6 s of consensus and 4 ms, then 0.14 to 0.23
+    // s and the pause.
     expect(ttr[0]).toBeGreaterThan(3 - 0.562 + 3.6 + 0.144);
     expect(ttr.at(-1)).toBeLessThan(3 + 3.6 + 0.234 + 1);
     const meanPause = mean(ttr) - mean(ttd) - 3.604 - 0.185;
-    // Five standard errors of a share of 1/2 in 2000.
+    // Five standard errors of a proportion of 1/2 in 2000 trials.
     expect(Math.abs(meanPause - 0.5)).toBeLessThan(5 * 0.0112);
   });
 
-  it("waits for the fence", () => {
+  it("waits for fencing", () => {
     const without = times("kill");
     const fenced = times("kill", { fencing: 20 });
     expect(mean(fenced.ttr) - mean(without.ttr)).toBeCloseTo(20, 9);
     expect(fenced.ttd).toEqual(without.ttd);
   });
 
-  it("that dies alone is found by its monitor and started again where it was", () => {
+  it("that crashes alone is detected by its monitor and restarted in place", () => {
     const { ttd, ttr } = times("databaseKill", { monitor: 4 });
     expect(ttd.at(-1)).toBeLessThan(4);
     expect(Math.abs(mean(ttd) - 2)).toBeLessThan(5 * 0.0258);
@@ -43,7 +44,7 @@ describe("a resource of Pacemaker", () => {
   });
 });
 
-it("predicts Pacemaker as measured", () => {
+it("matches the measurements of Pacemaker", () => {
   const judged = judgedOf(pacemakerReading);
   expect(judged.map(({ measured }) => measured.fault)).toEqual(["resource_vip_deleted"]);
   expect(misses(judged)).toEqual([]);

@@ -34,7 +34,7 @@ const CASES = [...Object.keys(PLATFORMS).map((name) => [name, {}]), ...VARIANTS]
     .map((fault) => ({ name, settings, fault, title: `${name} ${JSON.stringify(settings)} ${fault}` })),
 );
 
-/** The platform's drill, trial by trial. Detection counts only if it comes before the service is back. */
+/** Runs the platform's drill, trial by trial. Detection counts only if it comes before the service is restored. */
 function drill({ name, settings, fault }, lasts, trials = TRIALS) {
   const read = scenario(JSON.stringify({ drill: { platform: name, settings, fault, for: `${lasts}s`, trials: 20 } }));
   const model = clientsIncident(platformNamed(name), read.drill.settings, fault, lasts);
@@ -43,7 +43,10 @@ function drill({ name, settings, fault }, lasts, trials = TRIALS) {
   return { incidents, twoWriters: () => playDrill(read, read.drill).twoWriters };
 }
 
-/** The same fault on a cluster: in the model of `run` and `solve`, and for a partition also in an experiment. */
+/**
+ * Creates simulations of the same fault on a cluster: in the model of `run` and `solve`, and for a partition also in an
+ * experiment.
+ */
 function clusters({ name, settings, fault }, lasts) {
   const cluster = {
     architecture: platformNamed(name).runs.includes("majorityDecides") ? "quorum" : "active-passive",
@@ -64,7 +67,7 @@ function clusters({ name, settings, fault }, lasts) {
 
 const play = (simulation) => Array.from({ length: TRIALS }, (_, trial) => observe(simulation, trial));
 
-/** Means agree within five standard errors, plus a resolution where both hardly vary. */
+/** Checks that the means agree within five standard errors, plus a resolution for values that hardly vary. */
 function expectSameMean(got, wanted, resolution, what) {
   const [a, b] = [meanAndError(got), meanAndError(wanted)];
   const tolerance = 5 * Math.sqrt(a.error ** 2 + b.error ** 2) + resolution;
@@ -124,7 +127,7 @@ describe("the cluster simulation agrees with the platform drill", () => {
     (one) => {
       const { incidents: long, twoWriters } = drill(one, LONG, 10);
       const scale = Math.min(120, Math.max(...long.map(({ restored }) => restored)));
-      // Where the old primary stops once it has lost quorum, it depends on the trial whether there is an overlap.
+      // If the old primary stops after losing quorum, whether there is an overlap varies by trial.
       const isUnfenced = one.settings.fencing === "0s" && !one.settings.quorum ? null : twoWriters();
       fc.assert(
         fc.property(fc.noBias(fc.integer({ min: 5, max: 120 })), (percent) => {

@@ -11,13 +11,13 @@ it.each([
   [2, 2],
   [2, 9],
   [3, 5],
-])("number %i of %i uniform waits has the moments of the beta law", (k, n) => {
+])("order statistic %i of %i uniform waits has the moments of the beta distribution", (k, n) => {
   const { mean, variance } = nthToEnd(k, new Array(n).fill(unit));
   expect(mean).toBeCloseTo(k / (n + 1), 3);
   expect(variance).toBeCloseTo((k * (n + 1 - k)) / ((n + 1) ** 2 * (n + 2)), 3);
 });
 
-it("a fixed wait decides alone, in part, or not at all", () => {
+it("a fixed wait determines the result fully, partly or not at all", () => {
   const fixed = (value: number) => deterministic({ value });
   expect(lastToEnd([unit, fixed(3)])).toMatchObject({ mean: 3, variance: 0 });
   expect(lastToEnd([unit, fixed(0.5)]).mean).toBeCloseTo(5 / 8, 2);

@@ -13,7 +13,7 @@ const platforms = Object.keys(PLATFORMS) as Platform[];
 const inForce = (platform: Platform, given: object) =>
   settingsInForce(platformNamed(platform).rules, withDefaults(protocolOf(platform).defaults, given));
 
-/** What the software uses instead, and what it refuses with the nearest value it takes; by name. */
+/** Returns, by setting name, the adjusted values and the nearest accepted values of the rejected ones. */
 function outcome(platform: Platform, given: object) {
   const { changes, refusals } = inForce(platform, given);
   return {
@@ -25,7 +25,7 @@ function outcome(platform: Platform, given: object) {
 type Case = readonly [Platform, given: object, used: Record<string, number>, refused: Record<string, number>];
 const none = {};
 
-/** By hand from the sources that the rules name; two of etcd's and two of Consul's are tests of theirs. */
+/** Derived by hand from the sources that the rules cite. Two cases each come from etcd's and Consul's own tests. */
 const cases: readonly Case[] = [
   ["etcd", { heartbeat: 0.8, election: 1 }, none, { election: 4 }],
   ["etcd", { heartbeat: 10, election: 60 }, none, { election: 50 }],
@@ -124,16 +124,16 @@ const cases: readonly Case[] = [
   ["proxmox", { nodes: 385 }, none, { nodes: 384 }],
 ];
 
-describe("what the software does with a setting", () => {
+describe("how a platform adjusts or rejects a setting", () => {
   it.each(cases)("%s %j", (platform, given, used, refused) => {
     expect(outcome(platform, given)).toEqual({ used, refused });
   });
 
-  it("is asked of every platform", () => {
+  it("has a case for every platform", () => {
     expect(new Set(cases.map(([platform]) => platform))).toEqual(new Set(platforms));
   });
 
-  it("says once, for both reasons, what two rules make of one setting", () => {
+  it("reports two rules on one setting as one change with both reasons", () => {
     const [change] = inForce("patroni", { ttl: 1.5 }).changes.filter(({ name }) => name === "ttl");
     expect(change).toMatchObject({ given: 1.5, used: 20, unit: "s" });
     expect(change?.why).toBe("it counts in whole seconds; ttl cannot be less than 20 s");
@@ -144,15 +144,18 @@ describe.each(platforms)("the rules of %s", (platform) => {
   const { defaults } = protocolOf(platform);
   const paths = settingPaths(defaults).filter((path) => typeof at(defaults, path) === "number");
 
-  /** A count is whole, and 1 at least, before anything is asked of it; a time is written with a unit. */
+  /**
+   * The schema already requires a count to be an integer of at least 1. A duration needs a unit, so it does not parse
+   * here.
+   */
   const scaled = (path: string, value: number): number =>
     SETTINGS[platform].safeParse(nested(path, 7)).success ? Math.max(1, Math.round(value)) : value;
 
-  it("leave its defaults as they are", () => {
+  it("leave its defaults unchanged", () => {
     expect(inForce(platform, {})).toEqual({ settings: defaults, changes: [], refusals: [] });
   });
 
-  it("are about settings it has", () => {
+  it("refer only to its own settings", () => {
     const schema = SETTINGS[platform];
     for (const { setting } of platformNamed(platform).rules) {
       const unknown = schema
@@ -162,7 +165,7 @@ describe.each(platforms)("the rules of %s", (platform) => {
     }
   });
 
-  it("find nothing more in what they have made of any settings", () => {
+  it("are idempotent for any settings", () => {
     const factor = fc.oneof(fc.constant(1), fc.double({ min: 0, max: 30, noNaN: true }));
     fc.assert(
       fc.property(fc.array(factor, { minLength: paths.length, maxLength: paths.length }), (factors) => {
@@ -179,7 +182,7 @@ describe.each(platforms)("the rules of %s", (platform) => {
   });
 });
 
-/** patroni/config.py read line by line, in whole seconds. */
+/** Line-by-line port of patroni/config.py, in whole seconds. */
 function adjustedByHand(ttl: number, loopWait: number, retryTimeout: number) {
   const [loop, retry, life] = [Math.max(loopWait, 1), Math.max(retryTimeout, 3), Math.max(ttl, 20)];
   if (1 + 2 * retry > life) return { ttl: life, loopWait: 1, retryTimeout: Math.floor((life - 1) / 2) };
@@ -187,7 +190,7 @@ function adjustedByHand(ttl: number, loopWait: number, retryTimeout: number) {
   return { ttl: life, loopWait: loop, retryTimeout: retry };
 }
 
-it("Patroni's three times, all of them, as its own code has them", () => {
+it("adjusts all combinations of Patroni's three timeouts as Patroni's own code does", () => {
   for (let ttl = 0; ttl <= 64; ttl += 3)
     for (let loopWait = 0; loopWait <= 40; loopWait++)
       for (let retryTimeout = 0; retryTimeout <= 40; retryTimeout++) {
@@ -196,7 +199,7 @@ it("Patroni's three times, all of them, as its own code has them", () => {
       }
 });
 
-/** vrrp_complete_instance, in microseconds, of an interval that the parser took. */
+/** Port of vrrp_complete_instance, in microseconds, for an interval that the parser accepted. */
 function roundedByHand(version: 2 | 3, microseconds: number): number {
   const [unit, most] = version === 2 ? [1_000_000, 255] : [10_000, 4095];
   if (microseconds >= (most + 1) * unit) return most * unit;
@@ -205,7 +208,7 @@ function roundedByHand(version: 2 | 3, microseconds: number): number {
   return Math.max(unit, up - (up % unit));
 }
 
-it("keepalived's interval in microseconds, as its own code rounds it", () => {
+it("rounds keepalived's interval as keepalived's own code does", () => {
   fc.assert(
     fc.property(
       fc.constantFrom(2 as const, 3 as const),

@@ -3,17 +3,20 @@ import type { FaultKind, Protocol } from "../../src/platforms/protocol.js";
 import type { SettingsOf } from "../../src/platforms/shared/settings/defaults.js";
 import { type Judged, type Measured, measuredOf, predict } from "./judge.js";
 
-/** How the rows of one measured system read as settings and faults of its protocol. */
+/** Maps the fixture rows of one measured system to the settings and faults of its model. */
 export interface Reading<Settings> {
   readonly system: string;
   readonly protocol: Protocol<Settings>;
   readonly settings: (name: string) => Settings;
   readonly faults: Readonly<Record<string, FaultKind>>;
-  /** Where the second mode of the time to detect begins, in seconds. */
+  /** Returns where the second mode of the detection time begins, in seconds. */
   readonly secondMode?: (settings: Settings) => number;
 }
 
-/** Predicts every measured setting and fault of a system that its reading knows; at least 20 trials each, or `least`. */
+/**
+ * Pairs each measured setting and mapped fault of a system with its prediction. Rows need at least `min` trials
+ * (default 20).
+ */
 export function judgedOf<Settings>(reading: Reading<Settings>, incidents?: number, least?: number): Judged[] {
   return measuredOf(reading.system, least).flatMap((measured) => judged(reading, measured, incidents));
 }
@@ -27,14 +30,14 @@ function judged<Settings>(reading: Reading<Settings>, measured: Measured, incide
   return [secondMode === undefined ? { measured, predicted } : { measured, predicted, secondMode }];
 }
 
-/** The number after a word in a setting's name: numberAfter("n3_hb100_et1000", "hb") is 100. */
+/** Returns the number after a prefix in a setting's name: numberAfter("n3_hb100_et1000", "hb") is 100. */
 function numberAfter(name: string, word: string): number {
   const found = new RegExp(`(?:^|_)${word}(\\d+(?:\\.\\d+)?)`).exec(name);
   if (!found) throw new RangeError(`"${name}" names no ${word}`);
   return Number(found[1]);
 }
 
-/** v2_adv1_prio150-100: the master's and the backup's priority. */
+/** Settings are named like v2_adv1_prio150-100, with the master's and the backup's priority. */
 export const keepalivedReading: Reading<SettingsOf<"keepalived">> = {
   system: "keepalived",
   protocol: PLATFORMS.keepalived,
@@ -53,7 +56,10 @@ export const keepalivedReading: Reading<SettingsOf<"keepalived">> = {
   },
 };
 
-/** n3_token1000_eff1650_cons1980: the effective token and consensus are what the settings before them lead to. */
+/**
+ * Settings are named like n3_token1000_eff1650_cons1980. The effective token and consensus follow from the first two
+ * values.
+ */
 export const corosyncReading: Reading<SettingsOf<"corosync">> = {
   system: "corosync",
   protocol: PLATFORMS.corosync,
@@ -61,7 +67,7 @@ export const corosyncReading: Reading<SettingsOf<"corosync">> = {
   faults: { sigkill_node: "kill", blackhole_node: "partition" },
 };
 
-/** n3_token1000_nostonith_monitor10s. */
+/** Settings are named like n3_token1000_nostonith_monitor10s. */
 export const pacemakerReading: Reading<SettingsOf<"pacemaker">> = {
   system: "pacemaker",
   protocol: PLATFORMS.pacemaker,
@@ -80,7 +86,7 @@ function ringOf(name: string): SettingsOf<"corosync"> {
   return { ...ring, nodes: numberAfter(name, "n"), token };
 }
 
-/** da1000_ft180000_q2of3; one sentinel runs on the master's host. */
+/** Settings are named like da1000_ft180000_q2of3. One sentinel runs on the master's host. */
 export const sentinelReading: Reading<SettingsOf<"sentinel">> = {
   system: "redis_sentinel",
   protocol: PLATFORMS.sentinel,
@@ -93,7 +99,10 @@ export const sentinelReading: Reading<SettingsOf<"sentinel">> = {
   faults: { sigkill_master: "kill", partition_master: "partition" },
 };
 
-/** inter2000_fall3_rise2_tcp_redisp0: a tcp check asks for a connection, an http check for an answer. */
+/**
+ * Settings are named like inter2000_fall3_rise2_tcp_redisp0. A tcp check only connects, and an http check waits for a
+ * response.
+ */
 export const haproxyReading: Reading<SettingsOf<"haproxy">> = {
   system: "haproxy",
   protocol: PLATFORMS.haproxy,
@@ -106,7 +115,9 @@ export const haproxyReading: Reading<SettingsOf<"haproxy">> = {
   faults: { sigkill_backend: "kill", blackhole_backend: "partition", sigstop_backend: "freeze" },
 };
 
-/** n3_hb100_et1000_pre-votetrue: members, `--heartbeat-interval` and `--election-timeout` in ms. */
+/**
+ * Settings are named like n3_hb100_et1000_pre-votetrue: members, `--heartbeat-interval` and `--election-timeout` in ms.
+ */
 export const etcdReading: Reading<SettingsOf<"etcd">> = {
   system: "etcd",
   protocol: PLATFORMS.etcd,
@@ -118,11 +129,11 @@ export const etcdReading: Reading<SettingsOf<"etcd">> = {
     preVote: name.includes("pre-votetrue"),
   }),
   faults: { sigkill_leader: "kill", partition_leader: "partition" },
-  // One round of campaigns ends before, the next begins after: the timeout is E to 2E − 1 ticks.
+  // This separates the first round of campaigns from the second, because the timeout is E to 2E − 1 ticks.
   secondMode: ({ election, heartbeat }) => 2 * election - heartbeat,
 };
 
-/** n3_tick2000_sync5_init10. */
+/** Settings are named like n3_tick2000_sync5_init10. */
 export const zookeeperReading: Reading<SettingsOf<"zookeeper">> = {
   system: "zookeeper",
   protocol: PLATFORMS.zookeeper,
@@ -134,13 +145,13 @@ export const zookeeperReading: Reading<SettingsOf<"zookeeper">> = {
   faults: { sigkill_leader: "kill", partition_leader: "partition" },
 };
 
-/** ttl30_loop10_retry10_async2node. */
+/** Settings are named like ttl30_loop10_retry10_async2node. */
 export const patroniReading: Reading<SettingsOf<"patroni">> = {
   system: "patroni",
   protocol: PLATFORMS.patroni,
   settings: (name) => ({
     ...PLATFORMS.patroni.defaults,
-    // One member of etcd, beside idle databases.
+    // Measured with one etcd member and idle databases.
     dcsMembers: 1,
     stopFrom: 0.5,
     stopTo: 2,

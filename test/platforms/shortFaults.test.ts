@@ -10,7 +10,7 @@ import { incidents } from "./shared/clients/play.js";
 
 const INCIDENTS = 500;
 
-/** Incidents in which nobody took over, and the mean time until the service was back. */
+/** Returns the number of incidents without a failover, and the latest time at which the service was restored. */
 function short(platform: Platform, fault: FaultKind, lasts: number, changes: object = {}) {
   const { incident, defaults } = protocolOf(platform);
   const simulation = new Simulation(incident({ ...defaults, ...changes }, fault, lasts), masterKey("short"));
@@ -21,9 +21,10 @@ function short(platform: Platform, fault: FaultKind, lasts: number, changes: obj
   };
 }
 
-/** By hand: the longest fault that nobody answers with a failover, and the shortest that everybody does. */
+/** Computed by hand: the longest fault that never causes a failover, and the shortest that always does. */
 const bounds: readonly [Platform, FaultKind, settings: object, never: number, always: number][] = [
-  // Nobody campaigns within an election timeout less a tick; all have after two of them and some more ticks for the votes.
+  // No follower campaigns within an election timeout minus a tick. All have after two timeouts, plus some ticks for the
+  // votes.
   ["etcd", "partition", {}, 0.89, 3],
   ["etcd", "freeze", { heartbeat: 0.5, election: 5 }, 4.49, 15],
   ["consul", "freeze", {}, 4.59, 15.1],
@@ -31,9 +32,9 @@ const bounds: readonly [Platform, FaultKind, settings: object, never: number, al
   ["mongodb", "freeze", {}, 9.99, 12],
   ["kafka", "partition", {}, 6.99, 10.13],
   ["keepalived", "partition", { advert: 10 }, 20.6, 30.61],
-  // A leader that is cut off steps down after its lease of 2.5 s, long before a follower misses it.
+  // A partitioned leader steps down after its lease of 2.5 s, long before a follower times out.
   ["consul", "partition", {}, 2.47, 2.51],
-  // Token 3.65 s, less the 0.69 s it may have been held, and consensus 4.38 s.
+  // A token timeout of 3.65 s, minus up to 0.69 s of hold time, and 4.38 s of consensus.
   ["pacemaker", "freeze", {}, 7.3, 8.1],
   ["rds", "partition", {}, 29.9, 30.1],
   ["aurora", "freeze", { patience: 100 }, 14.9, 15.1],
@@ -44,7 +45,7 @@ const bounds: readonly [Platform, FaultKind, settings: object, never: number, al
   ["innodb-cluster", "freeze", {}, 20.99, 21.01],
   ["innodb-cluster", "freeze", { expel: 0 }, 5.99, 6.01],
   ["galera", "partition", {}, 4.99, 6.51],
-  // A node that is only unreachable may come back until it is downed, and the pods of one that is not ready until they are evicted.
+  // An unreachable Akka node may return until it is downed, and a NotReady node's pods until they are evicted.
   ["akka", "partition", {}, 23.5, 25.6],
   ["kubernetes", "partition", {}, 339.9, 355.1],
   ["windows", "partition", {}, 8.99, 10.01],
@@ -52,9 +53,9 @@ const bounds: readonly [Platform, FaultKind, settings: object, never: number, al
   ["patroni", "freeze", {}, 19.99, 30.6],
 ];
 
-describe("a fault that is over soon", () => {
+describe("a transient fault", () => {
   it.each(bounds)(
-    "%s, %s, %j: no failover up to %f s, one each time from %f s on",
+    "%s, %s, %j: no failover up to %f s, and always from %f s on",
     (platform, fault, set, never, always) => {
       const ridden = short(platform, fault, never, set);
       expect(ridden.kept).toBe(INCIDENTS);
@@ -63,14 +64,14 @@ describe("a fault that is over soon", () => {
     },
   );
 
-  it("a primary of Patroni that was cut off until it demoted itself has to start its database", () => {
+  it("makes a Patroni primary that demoted itself restart its database", () => {
     const { kept, latest } = short("patroni", "partition", 17.2);
     expect(kept).toBe(INCIDENTS);
     expect(latest).toBeGreaterThan(17.2 + 2);
     expect(latest).toBeLessThan(17.2 + 2.7);
   });
 
-  it.each(Object.keys(PLATFORMS) as Platform[])("%s has its clients back after each that may end", (platform) => {
+  it.each(Object.keys(PLATFORMS) as Platform[])("on %s always ends with the clients recovered", (platform) => {
     const { ending = [], faults } = platformNamed(platform);
     expect(ending).toEqual(
       expect.arrayContaining(faults.filter((fault) => ["partition", "freeze", "linkDown"].includes(fault))),
@@ -82,30 +83,30 @@ describe("a fault that is over soon", () => {
           expect(reached, `${fault} for ${lasts} s`).toBeGreaterThanOrEqual(restored);
   });
 
-  it.each(["sentinel", "rds"] as const)("clients that still wait for %s are answered when it goes on", (platform) => {
+  it.each(["sentinel", "rds"] as const)("on %s leaves waiting clients to be answered when it resumes", (platform) => {
     const protocol = protocolOf(platform);
     const played = incidents(clientsIncident(protocol, protocol.defaults, "freeze", 0.5), 20);
     expect(new Set(played.map(({ reached }) => reached))).toEqual(new Set([0.5]));
   });
 
-  it("a master of VRRP whose link was down has given its address up, however soon it is back", () => {
+  it("makes a VRRP master whose link was down give up its address, however soon it returns", () => {
     const { kept, latest } = short("keepalived", "linkDown", 12, { advert: 10 });
     expect(kept).toBe(0);
     expect(latest).toBeCloseTo(30.6, 0);
   });
 
-  it("what nobody takes over is back with its node", () => {
+  it("ends when the node returns if there is no failover", () => {
     const back = { kept: INCIDENTS, latest: 900 };
     expect(short("kubernetes", "partition", 900, { workload: "statefulset" })).toEqual(back);
     expect(short("redis-cluster", "partition", 900, { replicaAway: 1000 })).toEqual(back);
     expect(short("sentinel", "freeze", 8, { downAfter: 1, quorum: 4 }).kept).toBe(INCIDENTS);
   });
 
-  it("a process that a full disk has ended stays down", () => {
+  it("does not revive a process that exited on a full disk", () => {
     expect(short("etcd", "diskFull", 0.1).kept).toBe(0);
   });
 
-  it("ends as one that lasts when it lasts long enough", () => {
+  it("behaves like a permanent one if it lasts long enough", () => {
     const { incident, defaults } = protocolOf("zookeeper");
     const played = [undefined, 1e6].map((lasts) => {
       const simulation = new Simulation(incident(defaults, "partition", lasts), masterKey("long"));

@@ -17,7 +17,10 @@ function played(...[platform, fault, settings, lasts]: [...Asked, lasts?: number
   return Array.from({ length: INCIDENTS }, (_, i) => playIncident(simulation, i));
 }
 
-/** A sum of uniform times between these bounds has its mean half way, and deviates by at most (most − least)/√12. */
+/**
+ * Checks a sum of uniform times between these bounds: its mean is the midpoint, and its standard deviation at most (max
+ * − min)/√12.
+ */
 function expectRestored(incidents: readonly Incident[], least: number, most: number): void {
   const times = incidents.map(({ restored }) => restored);
   expect(Math.min(...times)).toBeGreaterThan(least - 1e-6);
@@ -28,18 +31,20 @@ function expectRestored(incidents: readonly Incident[], least: number, most: num
 
 const noBoot = { bootFrom: 0, bootTo: 0 };
 
-describe("the first write, by hand from the sources", () => {
+describe("the time to the first write matches a hand calculation from the sources", () => {
   it.each<[...Asked, least: number, most: number]>([
-    // Ten heartbeats and a regroup, or a look each second and 5 s of restart; online in 5 to 30 s.
+    // Ten heartbeats and a regroup, or a check every second and 5 s of restart, then 5 to 30 s to come online.
     ["sql-server", "hostLoss", {}, 14.5, 42],
     ["sql-server", "kill", {}, 10, 36],
     ["sql-server", "stop", {}, 5, 30],
-    // Before that the lease runs out in 5 to 10 s; with a long one the reports are missed for 20 to 30 s, at level 1 for 40 to 50 s.
+    // First the lease expires in 5 to 10 s. With a long lease, reports are missed for 20 to 30 s, or 40 to 50 s at
+    // level 1.
     ["sql-server", "freeze", {}, 15, 46],
     ["sql-server", "freeze", { lease: 200 }, 30, 66],
     ["sql-server", "freeze", { lease: 200, level: 1 }, 50, 86],
     ["sql-server", "diskLoss", { dbFailover: true }, 40, 76],
-    // Not ready after 40 to 55 s, as its docs say; 2 s for the status, eight looks at the lease, promoted in 2 to 8 s.
+    // NotReady after 40 to 55 s, as documented, 2 s for the status, eight polls of the lease, and promotion in 2 to 8
+    // s.
     ["cloudnativepg", "hostLoss", {}, 60, 81],
     ["cloudnativepg", "partition", {}, 60, 81],
     ["cloudnativepg", "hostLoss", { lease: 0, gracePeriod: 40, failoverDelay: 5 }, 39, 60],
@@ -47,15 +52,17 @@ describe("the first write, by hand from the sources", () => {
     ["cloudnativepg", "kill", {}, 19.56, 26.56],
     ["cloudnativepg", "databaseKill", {}, 3.56, 10.56],
     ["cloudnativepg", "kill", { failoverDelay: 30 }, 10, 10],
-    // A poll within 6 s, or the replicas' 60 s, or 11 s of lag and 5 s of grace; analysed in 1 to 2 s, promoted in 1 to 5 s.
+    // A poll within 6 s, or the replicas' 60 s, or 11 s of lag and 5 s of grace. Then analysis in 1 to 2 s and
+    // promotion in 1 to 5 s.
     ["orchestrator", "stop", {}, 2, 13],
     ["orchestrator", "hostLoss", {}, 62, 67],
     ["orchestrator", "hostLoss", { lagQuery: true }, 18, 23],
     ["orchestrator", "hostLoss", { netTimeout: 1 }, 3, 14],
-    // The makers' own simulator starts the guest after 123 s (test-basic1), and after 181 s where the master is lost (test-basic5).
+    // Proxmox's own simulator starts the guest after 123 s (test-basic1), and after 181 s if the master is lost
+    // (test-basic5).
     ["proxmox", "hostLoss", noBoot, 120, 150],
     ["proxmox", "hostLoss", { ...noBoot, struck: "master" }, 181, 202],
-    // There a node that takes 25 s to power off has its guest started after 81 s (test-shutdown1).
+    // In that simulator, the guest of a node that takes 25 s to power off starts after 81 s (test-shutdown1).
     ["proxmox", "stop", { ...noBoot, shutdown: 25 }, 75, 95],
     ["proxmox", "stop", { shutdownPolicy: "migrate" }, 0, 0],
     ["proxmox", "kill", noBoot, 0, 10],
@@ -70,12 +77,12 @@ describe("the first write, by hand from the sources", () => {
     ["orchestrator", "kill", { recovers: false }],
     ["proxmox", "hostLoss", { nodes: 2 }],
     ["proxmox", "freeze", {}],
-  ])("%s %s %j waits for a person", (...asked) => {
+  ])("%s %s %j waits for an operator", (...asked) => {
     expect(played(...asked).every(({ restored }) => Number.isNaN(restored))).toBe(true);
   });
 });
 
-describe("a fault that is over", () => {
+describe("a transient fault", () => {
   it.each<[...Asked, lasts: number, kept: boolean, least: number, most: number]>([
     ["sql-server", "freeze", {}, 4, true, 4, 4],
     ["sql-server", "freeze", { restart: 20 }, 15, true, 20, 45],
@@ -94,7 +101,7 @@ describe("a fault that is over", () => {
     ["proxmox", "partition", { nodes: 2 }, 100, true, 160, 410],
     ["ceph", "freeze", {}, 19, true, 19, 19],
     ["ceph", "freeze", { struck: "monitor" }, 11, true, 11.1, 11.6],
-  ])("%s %s %j after %d s: kept is %s", (platform, fault, settings, lasts, kept, least, most) => {
+  ])("%s %s %j lasting %d s: restored in place is %s", (platform, fault, settings, lasts, kept, least, most) => {
     const incidents = played(platform, fault, settings, lasts);
     expect(incidents.every((one) => one.kept === kept)).toBe(true);
     expectRestored(incidents, least, most);
@@ -110,6 +117,6 @@ it.each([
   ["orchestrator", "poll: 200ms", 'try "1s"'],
   ["ceph", "reporters: 3", "fewer than hosts"],
   ["proxmox", "bootFrom: 10min", "must not be more than bootTo"],
-])("%s refuses %s", (platform, setting, says) => {
+])("%s rejects %s", (platform, setting, says) => {
   expect(problems(`drill: {platform: ${platform}, fault: hostLoss, settings: {${setting}}}`)[0]).toContain(says);
 });

@@ -11,7 +11,7 @@ const rows = readFileSync(new URL("../fixtures/standbys.csv", import.meta.url), 
   .map((line) => line.split(",") as Row);
 const nameOf = (row: Row) => row.slice(0, 4).join();
 
-/** Each setting and fault of the fixture: what was measured, and the drill that asks for the same. */
+/** The measured times of each setting and fault in the fixture, with the drill that reproduces them. */
 export const series = [...new Set(rows.map(nameOf))].map((name) => {
   const trials = rows.filter((row) => nameOf(row) === name);
   const [system, setting, fault, lasts] = trials[0]!;

@@ -6,8 +6,8 @@ import { predict } from "./judge.js";
 import { protocolOf } from "./protocolOf.js";
 
 /**
- * Settings of the same software of which no trials are kept here, only what was noted of them when they were measured on
- * the machine of test/fixtures/failovers.csv: the mechanisms must serve them without being set to them.
+ * Samples a platform with held-out settings. These were measured on the machine of test/fixtures/failovers.csv, but
+ * only notes were kept, not the trials. The models must match them without being fitted to them.
  */
 const times = (platform: Platform, fault: FaultKind, changes: object = {}) => {
   const protocol = protocolOf(platform);
@@ -16,13 +16,13 @@ const times = (platform: Platform, fault: FaultKind, changes: object = {}) => {
 const shareBeyond = (of: readonly number[], time: number) => of.filter((one) => one > time).length / of.length;
 const last = (of: readonly number[]) => of.at(-1)!;
 
-describe("settings that were measured elsewhere", () => {
+describe("held-out settings", () => {
   it.each([
     { heartbeat: 0.5, election: 5 },
     { heartbeat: 0.2, election: 1.6 },
     { heartbeat: 0.2, election: 2 },
     { members: 5 },
-  ])("etcd %o without pre-vote: a second round in 5 to 20 % of trials, at 2 to 3 election timeouts", (changes) => {
+  ])("etcd %o without pre-vote needs a second round in 5 to 20% of trials, at 2 to 3 election timeouts", (changes) => {
     const { ttd } = times("etcd", "kill", { preVote: false, ...changes });
     const { heartbeat = 0.1, election = 1 } = changes as { heartbeat?: number; election?: number };
     const share = shareBeyond(ttd, 2 * election - heartbeat);
@@ -31,7 +31,7 @@ describe("settings that were measured elsewhere", () => {
     expect(shareBeyond(ttd, 3 * election)).toBeLessThan(0.01);
   });
 
-  it("etcd with pre-vote: none beyond 1.85 timeouts in 40 trials of 3, one of 3.55 s in 25 of 5 at 2 s", () => {
+  it("etcd with pre-vote fits 40 trials of 3 members within 1.85 timeouts, and one of 3.55 s in 25 trials of 5 members at 2 s", () => {
     const three = times("etcd", "kill", { preVote: true }).ttd;
     expect(shareBeyond(three, 1.85)).toBeLessThan(clopperPearson(0, 40, 0.99).high);
     const five = times("etcd", "kill", { members: 5, heartbeat: 0.2, election: 2, preVote: true }).ttd;
@@ -39,7 +39,7 @@ describe("settings that were measured elsewhere", () => {
     expect(last(five)).toBeGreaterThan(3.55);
   });
 
-  it("Sentinel: down-after and one or two ticks; a silent master up to a PING later; writes 0.2 to 0.3 s after", {
+  it("Sentinel detects after down-after and one or two ticks, or up to a PING later if the master is unresponsive", {
     tags: "deep",
   }, () => {
     for (const downAfter of [2.5, 5, 30]) {
@@ -52,7 +52,7 @@ describe("settings that were measured elsewhere", () => {
     }
   });
 
-  it("keepalived v3 at a quarter and half a second: 3 adverts and a skew that goes with them; a farewell leaves the skew", () => {
+  it("keepalived v3 at 0.25 s and 0.5 s waits 3 advertisements and a proportional skew, or only the skew after a stop", () => {
     for (const advert of [0.25, 0.5]) {
       const settings = { version: 3, advert };
       const skew = (156 / 256) * advert;
@@ -63,7 +63,7 @@ describe("settings that were measured elsewhere", () => {
     }
   });
 
-  it("Corosync: the effective token and 1.2 of it, in one of ten 50 ms more", () => {
+  it("Corosync takes the effective token plus 1.2 times that, and 50 ms more in one of ten trials", () => {
     const { ttd, ttr } = times("corosync", "kill", { nodes: 3, token: 3 });
     expect(last(ttd)).toBeLessThanOrEqual(3.65);
     const after = ttr.map((time, i) => time - ttd[i]!);
@@ -71,7 +71,7 @@ describe("settings that were measured elsewhere", () => {
     expect(Math.max(...times("corosync", "kill", { nodes: 2, token: 2 }).ttr)).toBeLessThan(2 + 2.4 + 0.01);
   });
 
-  it("Patroni at its least ttl: 15 to 20.5 s, and two seconds more where the old host does not answer", () => {
+  it("Patroni at its minimum ttl takes 15 to 20.5 s, and two seconds more if the old host is unresponsive", () => {
     const least = { ttl: 20, loopWait: 5, retryTimeout: 5 };
     const killed = times("patroni", "kill", least);
     expect(killed.ttd[0]).toBeGreaterThan(15);
@@ -81,7 +81,7 @@ describe("settings that were measured elsewhere", () => {
     expect(last(times("patroni", "databaseKill", least).ttr)).toBeLessThan(5 + 2.7);
   });
 
-  it("HAProxy at other intervals: refused and silent", () => {
+  it("HAProxy at other intervals detects refusing and unresponsive servers as measured", () => {
     for (const [inter, fall] of [
       [0.5, 2],
       [1, 4],
@@ -96,7 +96,7 @@ describe("settings that were measured elsewhere", () => {
     }
   });
 
-  it("ZooKeeper with a tick of a second: 4 s less up to half a tick and the election; a kill does not see the tick", () => {
+  it("ZooKeeper with a tick of 1 s takes 4 s minus up to half a tick, plus the election, and a kill is independent of the tick", () => {
     const { ttr } = times("zookeeper", "partition", { tickTime: 1, syncLimit: 4 });
     expect(ttr[0]).toBeGreaterThan(3.5 + 0.3);
     expect(ttr[Math.floor(0.9 * ttr.length)]).toBeLessThan(4 + 0.5);

@@ -9,7 +9,7 @@ import { protocolOf } from "./protocolOf.js";
 import { mean } from "./shared/clients/play.js";
 
 const INCIDENTS = 1000;
-/** Seconds that the sums by hand leave out: the messages of an election. */
+/** Seconds that the hand calculations omit for an election's messages. */
 const MESSAGES = 0.01;
 
 function played(platform: Platform, fault: FaultKind, changes: object, lasts?: number) {
@@ -18,29 +18,30 @@ function played(platform: Platform, fault: FaultKind, changes: object, lasts?: n
   return Array.from({ length: INCIDENTS }, (_, i) => playIncident(simulation, i));
 }
 
-describe("the mean time to recover, by hand", () => {
+describe("the mean time to recover matches a hand calculation", () => {
   it.each<[Platform, FaultKind, settings: object, seconds: number, lasts?: number]>([
-    // The first of n uniform timers ends after 1/(n + 1) of their range.
+    // The first of n uniform timers fires after 1/(n + 1) of their range on average.
     ["nats", "kill", {}, 4 + 5 / 3],
     ["nats", "partition", { replicas: 5 }, 4 + 5 / 5],
     ["rabbitmq", "kill", {}, 0.1 + 0.5 / 3],
     ["rabbitmq", "diskLoss", {}, 5 + 0.1 / 3],
     ["rabbitmq", "hostLoss", { pollInterval: 20 }, 0.1 + 20 / 3 + 20.5],
-    // The timelines of CockroachDB's config.go: support left, its withdrawal, the jitter; "4.5s for lease acquisition".
+    // The timelines in CockroachDB's config.go: remaining support, its withdrawal and the jitter; "4.5s for lease
+    // acquisition".
     ["cockroachdb", "kill", {}, 2.5 + 0.05 + 2 / 3],
     ["cockroachdb", "diskSlow", { replicas: 5, support: 6, heartbeat: 3 }, 4.5 + 0.05 + 2 / 5],
     ["cockroachdb", "kill", { leases: "epoch" }, 4.5],
-    // What is left of a TTL of U(T, 2T) is E[X²]/2E[X] = 7T/9; then grace and start.
+    // The mean remainder of a U(T, 2T) TTL is E[X²]/2E[X] = 7T/9. The grace period and the start follow.
     ["nomad", "hostLoss", {}, 70 / 9 + 10 + 17.5],
     ["nomad", "stop", { nodes: 5000 }, 700 / 9 + 10 + 17.5],
     ["nomad", "stop", { drains: true }, 17.5],
     ["nomad", "kill", {}, 15 * 1.125 + 17.5],
-    // Half an interval, three checks of 10 s a second apart, an election where the master is lost, the promotion.
+    // Half an interval, three checks of 10 s one second apart, an election if the master is lost, and the promotion.
     ["elasticsearch", "hostLoss", { struck: "data", promotion: 1 }, 0.5 + 32 + 1],
     ["elasticsearch", "freeze", { tcpTimeout: 6, publishTimeout: 10, promotion: 1 }, 0.5 + 32 + 1 + 32 + 1],
     ["elasticsearch", "hostLoss", { tcpTimeout: 6, promotion: 1 }, 0.5 + 6 + 1 + 1],
     ["elasticsearch", "hostLoss", { checkRetries: 1, promotion: 1 }, 0.5 + 10 + 1 + 30 + 1],
-    // Forwarded requests hold the new active server up for 30 s, or until the old one is back.
+    // Forwarded requests block the new active server for 30 s, or until the old one returns.
     ["vault", "hostLoss", { forwards: true }, 30.55],
     ["vault", "freeze", { forwards: true, performanceMultiplier: 1 }, 12.55, 12],
   ])("%s, %s, %j", (platform, fault, settings, seconds, lasts = undefined) => {
@@ -60,7 +61,7 @@ it.each<[Platform, settings: object, never: number, always: number]>([
   ["nomad-servers", {}, 0.91, 3.1],
   ["elasticsearch", { struck: "data" }, 32, 33],
   ["elasticsearch", {}, 64, 66.7],
-])("%s, %j: a freeze moves nothing up to %f s, and always from %f s on", (platform, settings, never, always) => {
+])("%s, %j: a freeze causes no failover up to %f s, and always from %f s on", (platform, settings, never, always) => {
   const kept = (lasts: number) => played(platform, "freeze", settings, lasts).filter((one) => one.kept).length;
   expect([kept(never), kept(always)]).toEqual([INCIDENTS, 0]);
 });
@@ -76,6 +77,6 @@ it.each([
   ["nomad", "startFrom: 1min", "less than startTo"],
   ["nomad-servers", "raftMultiplier: 11", "between 1 and 10"],
   ["opensearch", "checkInterval: 50ms", "100 ms at least"],
-])("%s refuses %s", (platform, setting, why) => {
+])("%s rejects %s", (platform, setting, why) => {
   expect(problems(`drill: {platform: ${platform}, fault: kill, settings: {${setting}}}`).join()).toContain(why);
 });

@@ -12,7 +12,7 @@ import { protocolOf } from "./protocolOf.js";
 import { mean } from "./shared/clients/play.js";
 
 const INCIDENTS = 1000;
-/** What the machine that measured can tell apart, in seconds. */
+/** Resolution of the measurements, in seconds. */
 const RESOLUTION = 0.5;
 
 const rows = readFileSync(new URL("../fixtures/voters.csv", import.meta.url), "utf8")
@@ -31,12 +31,15 @@ const rows = readFileSync(new URL("../fixtures/voters.csv", import.meta.url), "u
     return { system, setting, fault, lasts, until, model, trials: seconds.split(" ") };
   });
 
-/** Known misses by the judge of the measured systems, which tells 0.1 s apart. In all of them the daemon was slower than predicted. */
+/**
+ * Known mismatches in the goodness-of-fit test, which resolves 0.1 s. In all of them the daemon was slower than
+ * predicted.
+ */
 const KNOWN: Readonly<Record<string, readonly string[]>> = {
-  // By 0.15 s, with a write tried every 0.1 s.
+  // By 0.15 s, with a write attempted every 0.1 s.
   "nats replicas=3, stop": ["p50", "p95"],
   "nats replicas=5, stop": ["p50", "p95", "later"],
-  // By 0.2 s; a round trip is taken to be 1 ms, and the machine was loaded.
+  // By 0.2 s. The model assumes a round trip of 1 ms, and the machine was loaded.
   "rabbitmq pollInterval=2s, stop": ["p95", "later"],
   "rabbitmq pollInterval=5s, kill": ["later"],
   // By less than 1 s of 31 s, with hundreds of requests waiting.
@@ -44,7 +47,7 @@ const KNOWN: Readonly<Record<string, readonly string[]>> = {
   "vault performanceMultiplier=5 forwards=true, freeze": ["later"],
 };
 
-describe("daemons that vote, on loopback", () => {
+describe("consensus daemons measured on loopback", () => {
   it.each(rows.filter(({ lasts }) => !lasts))(
     "$system $setting, $fault",
     ({ system, setting, fault, until, model, trials }) => {
@@ -62,7 +65,7 @@ describe("daemons that vote, on loopback", () => {
   );
 
   it.each(rows.filter(({ lasts }) => lasts))(
-    "$system $setting: a freeze of $lasts s is ridden out as often",
+    "$system $setting tolerates a freeze of $lasts s as often as measured",
     ({ model, trials }) => {
       const simulation = new Simulation(model, masterKey("short"));
       const kept = mean(Array.from({ length: INCIDENTS }, (_, i) => Number(playIncident(simulation, i).kept)));

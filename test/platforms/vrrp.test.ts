@@ -9,13 +9,13 @@ import { judgedOf, keepalivedReading } from "./settings.js";
 const times = (fault: FaultKind, changes: Partial<SettingsOf<"keepalived">> = {}, incidents = 2000) =>
   predict(PLATFORMS.keepalived.incident({ ...PLATFORMS.keepalived.defaults, ...changes }, fault), incidents);
 
-describe("a backup of VRRP", () => {
-  it("takes over at once, but for its skew, from a master that says goodbye", () => {
+describe("a VRRP backup", () => {
+  it("takes over after only its skew time from a master that advertises priority 0", () => {
     expect(times("stop").ttd).toEqual(Array(2000).fill(156 / 256));
   });
 
-  it("waits three advertisements and its skew for one that falls silent", () => {
-    // Priority 100: 3.61 s, priority 128: 3.5 s at most, an advertisement less at least.
+  it("waits three advertisements and its skew time for a master that goes silent", () => {
+    // At most 3.61 s for priority 100 and 3.5 s for priority 128, and at least one advertisement interval less.
     for (const [backupPriority, most] of [
       [100, 3.609],
       [128, 3.5],
@@ -26,19 +26,19 @@ describe("a backup of VRRP", () => {
     }
   });
 
-  it("sees no difference between a killed, a frozen and an unreachable master", () => {
+  it("treats a killed, a frozen and an unreachable master alike", () => {
     const killed = times("kill");
     for (const fault of ["freeze", "linkDown", "partition"] as const) expect(times(fault)).toEqual(killed);
   });
 
-  it("has the skew shrink with the interval in version 3 only", () => {
+  it("scales its skew time with the interval only in version 3", () => {
     const advert = 0.25;
     expect(times("stop", { version: 3, advert }).ttd[0]).toBeCloseTo((156 / 256) * 0.25, 12);
     expect(times("stop", { version: 2, advert }).ttd[0]).toBeCloseTo(156 / 256, 12);
   });
 });
 
-it("the time without a master is between missed − 1 and missed intervals and the skew, evenly", () => {
+it("the time without a master is uniform between missed − 1 and missed intervals, plus the skew time", () => {
   const settings = fc.record({
     version: fc.constantFrom(2 as const, 3 as const),
     advert: fc.double({ min: 0.01, max: 10, noNaN: true }),
@@ -54,14 +54,14 @@ it("the time without a master is between missed − 1 and missed intervals and t
       expect(ttd[0]).toBeGreaterThanOrEqual((missed - 1) * advert + skew - 1e-9);
       expect(ttd.at(-1)).toBeLessThanOrEqual(missed * advert + skew + 1e-9);
       const mean = ttd.reduce((sum, time) => sum + time, 0) / ttd.length;
-      // Standard error of the mean of 400 uniform values: 0.289/20 of the width.
+      // The standard error of the mean of 400 uniform values is 0.289/20 of the width.
       expect(Math.abs(mean - (missed - 0.5) * advert - skew)).toBeLessThan(5 * 0.01443 * advert);
     }),
     { seed: 3, numRuns: 40 },
   );
 });
 
-it("predicts keepalived as measured", () => {
+it("matches the measurements of keepalived", () => {
   const judged = judgedOf(keepalivedReading);
   expect(judged.map(({ measured }) => measured.fault).sort()).toEqual(["blackhole", "linkdown", "sigkill", "sigterm"]);
   expect(misses(judged)).toEqual([]);

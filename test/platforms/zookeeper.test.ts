@@ -13,7 +13,7 @@ import { judgedOf, zookeeperReading } from "./settings.js";
 const times = (fault: FaultKind, changes: Partial<SettingsOf<"zookeeper">> = {}, incidents = 1000) =>
   predict(PLATFORMS.zookeeper.incident({ ...PLATFORMS.zookeeper.defaults, ...changes }, fault), incidents);
 
-/** Two servers left, 0 and 1; a vote of `vote` comes from the other one. */
+/** Delivers `vote` to one of two surviving servers, 0 and 1, from the other. */
 function heard(server: number, state: number, proposal: number, vote: number) {
   const world = createIncidentWorld<ZooWorld>(zooLayout(2));
   world.state[server] = state;
@@ -36,19 +36,19 @@ function heard(server: number, state: number, proposal: number, vote: number) {
 }
 
 describe("a ZooKeeper election", () => {
-  it("a server adopts a better vote, passes it on, and with a quorum waits for a still better one", () => {
+  it("a server adopts and broadcasts a better vote, and starts the finalize wait once it has a quorum", () => {
     expect(heard(0, ZooState.LOOKING, 0, 1)).toEqual({ state: ZooState.FINALISING, proposal: 1, repeats: 1 });
   });
 
-  it("a worse vote changes nothing and is not answered", () => {
+  it("a worse vote changes nothing and gets no reply", () => {
     expect(heard(1, ZooState.LOOKING, 1, 0)).toEqual({ state: ZooState.LOOKING, proposal: 1, repeats: 0 });
   });
 
-  it("a server that still follows does not hear the vote of one that noticed sooner", () => {
+  it("a server that is still following drops an early vote", () => {
     expect(heard(0, ZooState.FOLLOWING, 0, 1)).toEqual({ state: ZooState.FOLLOWING, proposal: 0, repeats: 0 });
   });
 
-  it("ends a poll of 200 ms later where the better server was not heard at first", () => {
+  it("ends one 200 ms poll later if the better server's first vote was dropped", () => {
     const { ttr } = times("kill");
     const first = ttr.filter((time) => time < 0.45);
     const later = ttr.filter((time) => time >= 0.45);
@@ -56,12 +56,12 @@ describe("a ZooKeeper election", () => {
     expect(later[0] - first[0]).toBeGreaterThan(0.19);
   });
 
-  it("takes as long whatever the tick when the leader was killed, and never under its two waits", () => {
+  it("is independent of the tick after a kill, and takes at least its two waits", () => {
     expect(times("kill", { tickTime: 1, syncLimit: 4 })).toEqual(times("kill"));
     expect(times("kill").ttd[0]).toBeGreaterThan(0.3);
   });
 
-  it("gives a silent leader up syncLimit ticks after its last ping", () => {
+  it("starts syncLimit ticks after an unresponsive leader's last ping", () => {
     const settings = fc.record({
       servers: fc.constantFrom(3, 5, 7),
       tickTime: fc.double({ min: 0.5, max: 5, noNaN: true }),
@@ -79,14 +79,14 @@ describe("a ZooKeeper election", () => {
     );
   });
 
-  it("refuses fewer than three servers", () => {
+  it("rejects fewer than three servers", () => {
     expect(() => PLATFORMS.zookeeper.incident({ ...PLATFORMS.zookeeper.defaults, servers: 2 }, "kill")).toThrow(
       /3 servers, not 2/,
     );
   });
 });
 
-it("ZooKeeper was measured so: 40 kills and 15 partitions, no miss", () => {
+it("matches the measurements of ZooKeeper: 40 kills and 15 partitions", () => {
   const judged = judgedOf(zookeeperReading, 4000, 15);
   expect(judged.map(({ measured }) => measured.fault)).toEqual(["sigkill_leader", "partition_leader"]);
   expect(misses(judged)).toEqual([]);

@@ -10,7 +10,7 @@ const root = join(import.meta.dirname, "../..");
 const releases = readdirSync(import.meta.dirname, { withFileTypes: true }).filter((one) => one.isDirectory());
 const linesOf = (file: string): string[] => readFileSync(file, "utf8").trim().split("\n");
 
-/** What this build offers, written down as a release is. */
+/** The folder with this build's interface, recorded in the same form as a release's. */
 const now = join(root, ".cache/released/now");
 function node(...words: string[]): void {
   const { status, stdout, stderr } = spawnSync(process.execPath, words, { cwd: root, encoding: "utf8" });
@@ -21,7 +21,7 @@ beforeAll(() => {
   node("test/released/keep.mjs", now);
 });
 
-/** Each command with what it takes: a flag, or one of its choices. */
+/** Lists each command with each of its flags, and each flag with each of its choices. */
 function flagsIn(folder: string): string[] {
   return linesOf(join(folder, "flags.txt")).flatMap((line) => {
     const [command, ...flags] = line.split(" ");
@@ -37,7 +37,7 @@ describe("formats that changed since the last release", () => {
   const formats = linesOf(join(last, "flags.txt")).find((line) => line.startsWith("schema "))!;
   const published = formats.split(" ")[1]!.replace("of=", "").split("|") as (keyof typeof FORMATS)[];
 
-  it.each(published)("%s has a new version in formats.ts, if it did", (format) => {
+  it.each(published)("%s has a new format version if it changed", (format) => {
     const file = format === "scenario" ? "keys.txt" : `schemas/${format}.json`;
     const shape = (folder: string) => {
       const text = readFileSync(join(folder, file), "utf8");
@@ -58,7 +58,7 @@ function runOnce(words: readonly string[], files: Readonly<Record<string, string
   return outcomes.get(key)!;
 }
 
-describe.each(releases.map(({ name }) => name))("what %s offered", (release) => {
+describe.each(releases.map(({ name }) => name))("the interface of release %s", (release) => {
   const folder = join(import.meta.dirname, release);
   const files = Object.fromEntries(
     readdirSync(join(folder, "files")).map((name) => [name, readFileSync(join(folder, "files", name), "utf8")]),
@@ -68,17 +68,17 @@ describe.each(releases.map(({ name }) => name))("what %s offered", (release) => 
     .map((line) => line.split(/ +/))
     .map(([exit, schema, ...words]) => ({ exit: Number(exit), schema: schema!, words, typed: words.join(" ") }));
 
-  it("every command, flag and choice is there", () => {
+  it("still has every command, flag and choice", () => {
     const offered = new Set(flagsIn(now));
     expect(flagsIn(folder).filter((flag) => !offered.has(flag))).toEqual([]);
   });
 
-  it("every key of a scenario is there", () => {
+  it("still has every scenario key", () => {
     const known = new Set(linesOf(join(now, "keys.txt")));
     expect(linesOf(join(folder, "keys.txt")).filter((key) => !known.has(key))).toEqual([]);
   });
 
-  it("every flag is typed in a command below", () => {
+  it("has every flag exercised by a command below", () => {
     const typed = new Set(commands.flatMap(({ words }) => words));
     const flags = new Set(flagsIn(folder).map((flag) => flag.split(" ")[1]!));
     const idle = [...flags].filter((flag) => /^--(?!help|version)/.test(flag) && !typed.has(flag));
@@ -100,7 +100,7 @@ describe.each(releases.map(({ name }) => name))("what %s offered", (release) => 
   it.concurrent.each(commands.filter((one) => !isQuick(one)))("hasim $typed", { tags: "deep" }, keepsWorking);
 });
 
-it("the programs that use all of a release's library compile and run", { tags: "deep" }, () => {
+it("the programs that use each release's whole library still compile and run", { tags: "deep" }, () => {
   const out = join(root, ".cache/released");
   const programs = releases.map(({ name }) => join(import.meta.dirname, name, "program.ts"));
   node("build.mjs", "--types");

@@ -31,7 +31,7 @@ describe("compliance as a share of incidents, which 0.1.0 read as a share of yea
     return [rto!.verdict, warnings.find(({ code }) => code === "compliance-by-years")?.text];
   };
 
-  it.each(["rto: 1h", "rto: {node: 1h}"])("names the form by years where %s is met that way", (rto) => {
+  it.each(["rto: 1h", "rto: {node: 1h}"])("suggests the per-year form if %s is met that way", (rto) => {
     expect(judge("100y", `${rto}, compliance: 95%`)).toEqual([
       "missed",
       expect.stringContaining("compliance: {years: 95%}"),
@@ -39,7 +39,7 @@ describe("compliance as a share of incidents, which 0.1.0 read as a share of yea
     expect(judge("100y", `${rto}, compliance: {years: 95%}`)).toEqual(["met", undefined]);
   });
 
-  it("says nothing where it is missed by years too, or where no compliance was given", () => {
+  it("does not warn if the per-year form is missed too, or if no compliance was given", () => {
     expect(judge("10y", "rto: 1h, compliance: 95%")).toEqual(["missed", undefined]);
     expect(judge("100y", "rto: 1h")).toEqual(["missed", undefined]);
   });

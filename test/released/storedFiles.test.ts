@@ -37,7 +37,7 @@ describe.each(releases)("files that %s stored", (release) => {
     expect(JSON.parse(jsonText(savedPlan(files["plan.json"]!)!))).toMatchObject(parse("plan.json"));
   });
 
-  it("a drill history keeps its lines and takes another", async () => {
+  it("a drill history keeps its lines and accepts another", async () => {
     const cwd = somewhere();
     const { code, stderr } = await run("drill drill.yaml --history history.jsonl", cwd);
     expect([code, stderr]).toEqual([0, ""]);
@@ -94,7 +94,7 @@ describe.each(releases)("files that %s stored", (release) => {
     );
   });
 
-  it("one of its shards merges with one of today", async () => {
+  it("one of its shards merges with one from this build", async () => {
     const cwd = somewhere();
     await run(`${SWEEP} --shard 2/2`, cwd);
     const merged = await run("merge sweep-part-1.json part-2.json --json", cwd);

@@ -18,7 +18,7 @@ import { answered } from "../scenario/answered.js";
 import { about, exact, missed, nothingSeen, simulated } from "./samples.js";
 
 const PLAIN = { colour: false, width: 100 };
-/** Enough to have figures of every kind, and quick. */
+/** Options that are quick but still produce every kind of metric. */
 const QUICK = { ...DEFAULT_ASK, method: "crude" as const, replications: 2, maxEvents: 3_000, mttfEvents: 1000 };
 
 const folder = (name: string) =>
@@ -26,7 +26,7 @@ const folder = (name: string) =>
     .filter((file) => file.endsWith(".yaml"))
     .map((file) => join("scenarios", name, file));
 
-/** Longest line and number of lines, and the way to the rest. */
+/** Checks the line count, the line width and the final pointer to `--details`. */
 function fits(text: string): void {
   const lines = text.trimEnd().split("\n");
   expect(lines.length).toBeLessThanOrEqual(MOST_LINES);
@@ -34,8 +34,8 @@ function fits(text: string): void {
   expect(lines.at(-1)).toContain("--details");
 }
 
-describe("what a person reads in ten seconds", () => {
-  it("is 25 lines", () => expect(MOST_LINES).toBe(25));
+describe("the one-screen summary", () => {
+  it("has a budget of 25 lines", () => expect(MOST_LINES).toBe(25));
 
   const ofScenario = (file: string) => {
     const { scenario: asked, design } = questionOf(file, {});
@@ -46,10 +46,10 @@ describe("what a person reads in ten seconds", () => {
     }
   };
   const [few, others] = [true, false].map((isOne) => folder(".").filter((_, i) => (i % 4 === 0) === isOne));
-  it.each(few!)("of %s fits", ofScenario);
-  it.each(others!)("of %s fits", { tags: "deep" }, ofScenario);
+  it.each(few!)("fits for %s", ofScenario);
+  it.each(others!)("fits for %s", { tags: "deep" }, ofScenario);
 
-  it("tells what users miss while the service counts as up: half of them, until they find the other region", () => {
+  it("reports requests lost while the service counts as up: half of them, until clients find the other region", () => {
     const region = (name: string) =>
       `{name: ${name}, kind: region, nodes: 1, life: {exponential: 1000h}, repair: {exponential: 1h}, detection: {exponential: 1min}, redirect: {exponential: 5min}, restart: immediate}`;
     const text = briefText(
@@ -64,14 +64,14 @@ sites: [${region("eu")}, ${region("us")}]`,
       ),
       PLAIN,
     );
-    // Over once they have followed, or the region is back; and both are away for 0.001² of the time.
+    // The loss ends when clients are redirected or the region is back. Both regions are down for 0.001² of the time.
     const hours = 1 - 1 / ((1 + 1 / 60) * (1 + 5 / 60));
     const minutes = 60 * 8766 * ((2 / 1001) * 0.5 * hours + 1e-6);
     const told = /requests lost +a year as many as come in (\S+) min/.exec(text)?.[1];
     expect(Number(told) / minutes).toBeCloseTo(1, 2);
   });
 
-  it.each(folder("drills"))("of %s fits", (file) => {
+  it.each(folder("drills"))("fits for the drill %s", (file) => {
     const { scenario: asked } = scenarioRead(file, file);
     if (asked.experiment) {
       const { design } = questionOf(file, {});
@@ -80,7 +80,7 @@ sites: [${region("eu")}, ${region("us")}]`,
     } else fits(briefDrill(playDrill(asked, { ...asked.drill!, trials: 50 }), PLAIN));
   });
 
-  it.each(["scenarios/decisions/latency-p99-40ms.yaml"])("of the plan %s fits", (file) => {
+  it.each(["scenarios/decisions/latency-p99-40ms.yaml"])("fits for the plan %s", (file) => {
     const planned = plan({
       text: readFileSync(file, "utf8"),
       fileName: file,
@@ -106,24 +106,27 @@ sites: [${region("eu")}, ${region("us")}]`,
     inputUncertainty: { low: 1e-7, high: 1e-3 },
   };
 
-  it.each(Object.entries({ simulated, exact, missed, nothingSeen, burdened }))("of the sample %s fits", (_, result) => {
-    fits(briefText(result, PLAIN));
-  });
+  it.each(Object.entries({ simulated, exact, missed, nothingSeen, burdened }))(
+    "fits for the sample result %s",
+    (_, result) => {
+      fits(briefText(result, PLAIN));
+    },
+  );
 
-  it("tells warnings as far as there is room, and counts the others", () => {
+  it("shows the warnings that fit and counts the rest", () => {
     const few = { ...simulated, warnings: burdened.warnings.slice(0, 5) };
     expect(briefText(few, PLAIN)).toMatch(/\[code-0\]|more warnings: --details|… /);
     expect(briefText(few, PLAIN)).toMatch(/\d more warnings?: --details/);
   });
 
-  it("names the three largest causes with their shares, seen in no case as all when there are others", () => {
+  it("names the three largest causes with their shares, and never shows 100% if there are others", () => {
     const downtimeByPhase = { detection: about(1), failover: about(999_999), restart: about(2), storage: about(3) };
     const text = briefText({ ...simulated, downtimeByPhase }, PLAIN);
     expect(text).toContain(">99 % failover, <1 % storage, <1 % restart");
     expect(text).not.toContain("detection");
   });
 
-  it("says which defaults matter, in one digit: a ranking is no measurement", () => {
+  it("names the influential defaults, with their effect rounded to one digit", () => {
     const defaultsThatMatter = [{ what: "coverage", value: "97.5 %", worst: "90 %", factor: 3.437 }];
     expect(briefText({ ...simulated, defaultsThatMatter }, PLAIN)).toContain("coverage 97.5 % (if 90 %: about ×3)");
   });

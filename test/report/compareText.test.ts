@@ -28,8 +28,8 @@ const comparison: Comparison = {
 };
 const text = (width: number, colour = false) => compareText(comparison, { colour, width });
 
-describe("compare", () => {
-  it("has a row for each architecture, per service", () => {
+describe("the detailed output of compare", () => {
+  it("has one row of per-service metrics for each architecture", () => {
     expect(text(200).split("\n").slice(5, 9)).toEqual([
       "├──────────────────┼─────────────────────┼─────────────────────┼──────────────────────┤",
       "│ n+1              │ 99.9900 %           │ 0.420/year          │ no RTO asked         │",
@@ -38,7 +38,7 @@ describe("compare", () => {
     ]);
     expect(text(200)).toContain("│ RTO missed ");
   });
-  it("heads each column with what stands in it", () => {
+  it("labels each column", () => {
     const head = text(200).split("\n")[4]!;
     expect(head.split("│").map((cell) => cell.trim())).toEqual([
       "",
@@ -49,7 +49,7 @@ describe("compare", () => {
       "",
     ]);
   });
-  it("has all services of each purchase together, with its nodes and money, under a heading that says so", () => {
+  it("shows the combined metrics, node count and cost of each purchase under their own heading", () => {
     const lines = text(200).split("\n");
     const from = lines.indexOf("All of them together");
     expect(lines.slice(from + 2, from + 6).map((line) => line.replace(/ {2,}/g, "|"))).toEqual([
@@ -59,17 +59,17 @@ describe("compare", () => {
       expect.stringMatching(/^\|instead: 3 × active-passive\|6\|3 of 5\|/),
     ]);
   });
-  it("says first what all are compared for", () => {
+  it("states the common workload first", () => {
     expect(text(200).split("\n")[0]).toBe("For the same work: 5 services, what n+1 of 6 nodes carries");
   });
-  it("becomes a list where the table would not fit", () => {
+  it("becomes a list if the table does not fit", () => {
     expect(text(80)).not.toContain("│");
     expect(text(80)).toContain(
       "active-passive: 1 active + 1 standby, 2 nodes\n  availability  99.9680 %, 2.81 h/year (2.61–3.00)\n",
     );
     expect(text(80)).toContain("none seen, at most 44 s/year");
   });
-  it("warns before the table, once of each thing, with the designs it concerns", () => {
+  it("prints each warning once before the table, with the designs it applies to", () => {
     const warnings = [{ code: "overload", text: "too few are left" }];
     const results = [
       { ...simulated, warnings },
@@ -85,7 +85,7 @@ describe("compare", () => {
       "Each service by itself",
     ]);
   });
-  it("tells the differences, and which are not clear", () => {
+  it("shows the differences and marks those that are not significant", () => {
     expect(text(80).split("\n").slice(-4)).toEqual([
       "Difference to n+1, per service",
       "                  down a year               outages",
@@ -93,7 +93,7 @@ describe("compare", () => {
       "",
     ]);
   });
-  it("has no escape codes without colour, and the same table with it", () => {
+  it("has no escape codes without color, and keeps the table with it", () => {
     expect(text(200)).not.toContain("\u001b");
     expect(text(200, true)).toContain("\u001b[31mmissed");
     expect(text(200, true)).toContain("┌");
@@ -106,14 +106,14 @@ describe("objectives in a comparison", () => {
   const objectives = [[availability], [availability, rto], [{ ...availability, verdict: "undecided" as const }]];
   const judged = { ...comparison, results: results.map((one, i) => ({ ...one, objectives: objectives[i]! })) };
 
-  it("come first: who meets all, and what the others do not", () => {
+  it("come first: the designs that meet all, then what the others miss", () => {
     expect(briefCompare(judged, style).split("\n").slice(2, 5)).toEqual([
       "MET  n+1",
       "MISSED  active-passive (rto)",
       "UNDECIDED  active-active (availability)",
     ]);
   });
-  it("are told one by one in the details", () => {
+  it("are listed individually in the details", () => {
     expect(compareText(judged, style)).toMatch(
       /undecided +active-active: availability +asked 99.9% +got 99.966% to 99.97%/,
     );
@@ -122,7 +122,7 @@ describe("objectives in a comparison", () => {
     const many = { ...judged, purchases: [...work.purchases, ...work.purchases, ...work.purchases] };
     expect(briefCompare(many, style)).toMatch(/--json for all of it\n$/);
   });
-  it("are not spoken of where none is asked", () => {
+  it("are not mentioned if there are none", () => {
     const open = { ...comparison, results: results.map((one) => ({ ...one, objectives: [] })) };
     expect(briefCompare(open, style) + compareText(open, style)).not.toMatch(/MET|Objectives/);
   });

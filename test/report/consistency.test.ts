@@ -57,7 +57,7 @@ manualRecovery: ${manual}`).downtimeByPhase;
     expect(Object.keys(pair("1min"))).toContain("manualRecovery");
   });
 
-  it("so is a reboot that ends before anyone declares a disaster", () => {
+  it("a reboot that ends before anyone declares a disaster is not a manual recovery", () => {
     const { downtimeByPhase, downtimePerYear } = run(regions("life: 30d", "1000000y").replace("10min", "0s"));
     expect(downtimeByPhase.manualRecovery?.mean ?? 0).toBeLessThan(0.02 * downtimePerYear.mean!);
   });
@@ -68,7 +68,7 @@ manualRecovery: ${manual}`).downtimeByPhase;
     expect(timeToDetect!.p50.mean).toBeCloseTo(600, 3);
   });
 
-  it("a bad release is detected when it is noticed, and recovered from there", () => {
+  it("a bad release counts as detected when it is noticed, and recovery is timed from then", () => {
     const { timeToDetect, timeToRecover } = run(`architecture: active-passive
 node: {failures: {hardware: {life: 1000000y, repair: 1h}}}
 disruptions: [{kind: release, every: 90d, found: 20min, mended: 5min}]`);

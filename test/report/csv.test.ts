@@ -4,8 +4,8 @@ import { missed, nothingSeen, simulated } from "./samples.js";
 
 const rows = (text: string) => text.trimEnd().split("\n");
 
-describe("CSV", () => {
-  it("has one row a figure, named by its path in --json", () => {
+describe("CSV output", () => {
+  it("has one row per metric, named by its path in --json", () => {
     const lines = rows(resultCsv([missed]));
     expect(lines[0]).toBe("scenario,architecture,figure,mean,low,high,level");
     expect(lines).toContain("two-node database,active-passive,nodes,2,,,");
@@ -13,13 +13,13 @@ describe("CSV", () => {
     expect(lines).toContain("two-node database,active-passive,cost.lines[1].perYear,3960,,,");
     expect(lines.filter((line) => line.includes("rto.withinShare"))).toHaveLength(1);
   });
-  it("leaves empty what is not known", () => {
+  it("leaves unknown values empty", () => {
     const lines = rows(resultCsv([nothingSeen]));
     expect(lines).toContain("nothing seen,active-active,planned,,0,,1");
     expect(lines).toContain("nothing seen,active-active,outagesPerYear,,0,0.003,0.95");
     expect(lines.join()).not.toMatch(/Infinity|NaN|null/);
   });
-  it("puts several results below one another, under one head", () => {
+  it("lists several results under one header", () => {
     const both = rows(resultCsv([simulated, missed]));
     expect(both).toHaveLength(rows(resultCsv([simulated])).length + rows(resultCsv([missed])).length - 1);
   });
@@ -32,14 +32,14 @@ describe("CSV", () => {
     ["+1e3", "+1e3"],
     ['=HYPERLINK("a,b")', `"'=HYPERLINK(""a,b"")"`],
     ["＝1+1", "'＝1+1"],
-    // A spreadsheet that divides cells at semicolons finds one cell here.
+    // Quoting keeps this one cell in a spreadsheet that splits at semicolons.
     ["a;=1+1", '"a;=1+1"'],
     ["\u001b[2J", "␛[2J"],
     ["plain", "plain"],
-  ])("makes no formula of a scenario called %s", (scenario, cell) => {
+  ])("does not turn a scenario named %s into a formula", (scenario, cell) => {
     expect(rows(resultCsv([{ ...simulated, scenario }]))[1]).toBe(`${cell},n+1,nodes,6,,,`);
   });
-  it("keeps negative numbers numbers", () => {
+  it("does not escape negative numbers", () => {
     const negative = { ...simulated, figures: { drift: { mean: -1, low: -2, high: -0.5, level: 0.95 } } };
     expect(rows(resultCsv([negative]))).toContain(`"five services, one spare",n+1,figures.drift,-1,-2,-0.5,0.95`);
   });

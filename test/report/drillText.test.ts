@@ -54,10 +54,10 @@ const result: DrillResult = {
   notes: ["one note"],
 };
 
-describe("a drill in words", () => {
+describe("the text output of a platform drill", () => {
   const lines = drillText(result, { colour: false, width: 100 }).split("\n");
 
-  it("has the thresholds first, then a trial, the distribution, bars and grounds", () => {
+  it("shows the thresholds first, then a trial, the distribution, the histogram and the assumptions", () => {
     const heads = ["Thresholds", "A typical trial (number 7 of 100)", "From the fault", "Trials by time to recover"];
     expect(lines.filter((line) => /^[A-Z]/.test(line)).slice(1)).toEqual([...heads, "Assumed", "Notes", "Made by"]);
     expect(lines).toContain("  ✓  ttr p95 < 5s  got 2.25 s");
@@ -67,13 +67,13 @@ describe("a drill in words", () => {
     expect(lines).toContain("  never restored in 2 of 100 trials; clients never back in 3 of 100 trials");
   });
 
-  it("draws the fullest bin in full, and something for everything that is there", () => {
+  it("scales the histogram to its fullest bin and gives every nonempty bin a bar", () => {
     expect(lines).toContain(`  1.0 to 1.2 s  90  ${"█".repeat(40)}`);
     expect(lines).toContain("  1.2 to 1.4 s  0");
     expect(lines).toContain("  1.4 to 1.6 s  1   █");
   });
 
-  it("has no colour unless asked, and marks verdicts by more than colour when it has", () => {
+  it("uses color only on request, and never marks a verdict by color alone", () => {
     expect(lines.join("")).not.toContain("\u001b");
     const red = drillText(result, { colour: true, width: 100 })
       .split("\n")
@@ -83,7 +83,7 @@ describe("a drill in words", () => {
 });
 
 describe("JUnit XML", () => {
-  it("is a test case for each threshold, with everything escaped", () => {
+  it("has one test case per threshold, with all text escaped", () => {
     expect(junitXml(result)).toBe(`<?xml version="1.0" encoding="UTF-8"?>
 <testsuites tests="2" failures="1" errors="0" skipped="0">
   <testsuite name="A &quot;leader&quot; &amp; &lt;its&gt; loss␁" tests="2" failures="1" errors="0" skipped="0">

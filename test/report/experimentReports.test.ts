@@ -56,7 +56,7 @@ describe("the JSON of a drill", () => {
   const validate = new Ajv2020({ strict: true, allowUnionTypes: true }).compile(jsonSchema("drill", drillSchema));
 
   it.each(Object.entries({ once, often, silent, platform, never }))(
-    "%s fits the published schema and loses no key",
+    "%s matches the published schema and keeps every key",
     (_, result) => {
       const parsed = published(drillSchema, result);
       expect(validate(parsed), JSON.stringify(validate.errors)).toBe(true);
@@ -69,10 +69,10 @@ describe("the JSON of a drill", () => {
   );
 });
 
-describe("a drill for people", () => {
+describe("the text output of an experiment", () => {
   const lines = experimentText(once, { colour: false, width: 100 }).split("\n");
 
-  it("says what was missed, what happened, and what requests felt", () => {
+  it("shows the failed thresholds, the events and the effect on requests", () => {
     expect(lines.find((line) => line.includes("ttr < 7s"))).toMatch(/✗ +ttr < 7s +got 8 s/);
     expect(lines.find((line) => line.includes("latency p99 <"))).toMatch(/✓ .*got 230 ms/);
     expect(lines).toContain("  1 min  shutdown  node-1  3 s             8 s");
@@ -80,7 +80,7 @@ describe("a drill for people", () => {
     expect(lines.join("\n")).not.toContain("Over all playings");
   });
 
-  it("gives distributions of several playings", () => {
+  it("shows distributions if there are several trials", () => {
     const text = experimentText(often, { colour: false, width: 100 });
     expect(text).toContain("played 20 times");
     expect(text).toContain("Over all playings, from the fault");
@@ -88,8 +88,8 @@ describe("a drill for people", () => {
   });
 });
 
-describe("evidence", () => {
-  it("holds the scenario, its hash, version, seed, thresholds and the whole result", () => {
+describe("drill evidence", () => {
+  it("contains the scenario, its hash, the version, the seed, the thresholds and the full result", () => {
     expect(evidenceOf(once, circumstances)).toMatchObject({
       hasim: "1.2.3",
       scenario: { sha256: "ab".repeat(32), text: TEXT, overrides: { seed: "1" } },
@@ -102,10 +102,10 @@ describe("evidence", () => {
   });
 });
 
-describe("a history", () => {
+describe("a drill history", () => {
   const line = historyOf(once, circumstances);
 
-  it("is read as it was written, and says where it is broken", () => {
+  it("parses back as written, and reports the first invalid line", () => {
     expect(line).toMatchObject({ ttd: 3, ttr: 8, passed: false });
     const text = `${JSON.stringify(line)}\n\n${JSON.stringify(line)}\n`;
     expect(readHistory(text)).toEqual({ lines: [line, line] });
@@ -113,7 +113,7 @@ describe("a history", () => {
     expect(readHistory("nonsense")).toEqual({ lines: [], wrong: { line: 1 } });
   });
 
-  it("shows a trend: what the last drill changed", () => {
+  it("shows how the latest drill differs from the previous one", () => {
     const style = { colour: false, width: 100 };
     const better = { ...line, ttr: 5, passed: true, sha256: "cd".repeat(32) };
     expect(trendText([line], style)).toContain("1 drill kept");
@@ -126,7 +126,7 @@ describe("a history", () => {
 });
 
 describe("a drill on a platform", () => {
-  it("leaves the same evidence", () => {
+  it("produces the same kind of evidence as an experiment", () => {
     expect(evidenceOf(platform, { ...circumstances, scenarioText: "{}" })).toMatchObject({
       trials: 50,
       passed: false,
@@ -135,7 +135,7 @@ describe("a drill on a platform", () => {
     });
   });
 
-  it("is kept among others, and shown without what requests felt", () => {
+  it("is recorded in a history, and shown without request metrics", () => {
     const line = historyOf(platform, circumstances);
     expect(line).toMatchObject({ ttr: platform.timeToRecover.max, errorRate: null, latencyP99: null });
     expect(historyOf(never, circumstances)).toMatchObject({ ttd: null, ttr: null });
@@ -147,18 +147,18 @@ describe("a drill on a platform", () => {
   });
 });
 
-describe("the chart of a drill", () => {
+describe("the timeline chart of a drill", () => {
   const texts = async (result: ExperimentResult) =>
     [...(await chartSvg(timelineChart(result))).matchAll(/<text[^>]*>([^<]+)<\/text>/g)].map((match) => match[1]);
 
-  it("has a lane for the fault and for each node, and what requests felt", async () => {
+  it("has a lane for the fault and for each node, and panels for requests", async () => {
     const drawn = await texts(once);
     expect(drawn).toEqual(expect.arrayContaining(["shutdown node-1", "node-1", "node-2", "failed", "takes over"]));
     expect(drawn).toEqual(expect.arrayContaining(["share of requests", "latency, seconds", "minutes from the start"]));
     expect(await texts(silent)).not.toContain("latency, seconds");
   });
 
-  it("says nothing louder than that two wrote at once", async () => {
+  it("labels split brain in its largest font", async () => {
     const split = played(TEXT.replace("kind: shutdown", "kind: partition"));
     expect(split.splitBrainSeconds).toBe(115);
     const svg = await chartSvg(timelineChart(split));

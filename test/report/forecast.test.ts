@@ -24,7 +24,7 @@ const HOUR = 3600;
 const STYLE = { colour: false, width: 80 };
 const QUICK = { method: "crude", replications: 2, mttfEvents: 100 } as const;
 
-/** A forecast of so many hours a year, of which the cluster causes 52.6 min. */
+/** Creates a forecast of `hours` of downtime per year, of which the cluster causes 52.6 min. */
 function createForecast(hours: number, changes: Partial<Forecast> = {}): Forecast {
   const [mean, low, high] = [hours * HOUR, (hours * HOUR) / 10, hours * HOUR * 10];
   const downtime = {
@@ -54,7 +54,7 @@ const atRisk: Result = {
 };
 
 describe("the forecast of a cluster", () => {
-  it("opens the brief answer with both numbers, uncut at 80 columns", () => {
+  it("opens the summary with the downtime alone and in production, untruncated at 80 columns", () => {
     expect(briefText(result, STYLE).split("\n").slice(3, 7)).toEqual([
       "Downtime, cluster alone  53 min/year per service (99.990%)",
       "Expected in production   8.8 h/year (99.89%), 90% range 53 min to 88 h",
@@ -91,7 +91,7 @@ describe("the forecast of a cluster", () => {
     });
   });
 
-  it("replaces the warning about common causes, and leaves room for others", () => {
+  it("replaces the warning about correlated failures, and leaves room for other warnings", () => {
     const warnings = ["no-common-cause", "first", "second"].map((code) => ({ code, text: "word ".repeat(20) }));
     const text = briefText({ ...atRisk, warnings }, STYLE);
     expect(text.match(/(?<=\[)[\w-]+(?=\])/g)).toEqual(["first", "second"]);
@@ -99,7 +99,7 @@ describe("the forecast of a cluster", () => {
     expect(briefText({ ...simulated, warnings }, STYLE)).toContain("[no-common-cause]");
   });
 
-  it("takes the lines about presets before it takes those of warnings", () => {
+  it("displaces the lines about presets before it displaces warnings", () => {
     const matters = { what: "coverage", value: "97.5 %", worst: "90 %", factor: 3 };
     const busy = { ...atRisk, defaultsThatMatter: [matters], objectives: Array(3).fill(missed.objectives[0]) };
     expect(briefText(busy, STYLE)).toContain("defaults that matter");
@@ -108,7 +108,7 @@ describe("the forecast of a cluster", () => {
     expect(text).not.toContain("defaults that matter");
   });
 
-  it("says what the figures and a missed RTO cover when the environment is modeled", () => {
+  it("says what the metrics and a missed RTO cover when the environment is modeled", () => {
     const format = (covers: Forecast["covers"]) =>
       briefText({ ...missed, forecast: createForecast(8.8, { isModeled: true, covers }) }, STYLE);
     expect(format("all")).toMatch(/cluster alone {2}53 min.*in all figures.*\{covers: cluster\}.*Figures with the/s);
@@ -116,7 +116,7 @@ describe("the forecast of a cluster", () => {
     expect(format("cluster")).not.toContain("{covers: cluster}");
   });
 
-  it("has every cause and assumption in the details, the report and its chart", () => {
+  it("lists every cause and assumption in the details, the report and the chart", () => {
     expect(resultText(result, STYLE)).toMatch(/the cluster +10% +53 min\/year.*disruption\.release\.every 9 months/s);
     const { facts, sections } = resultReport(result);
     expect(facts[1]).toEqual(["expected in production", "8.8 h/year (99.89%), 90% range 53 min to 88 h"]);
@@ -146,7 +146,7 @@ describe("the forecasts of several designs", () => {
     expect(describeDifference(rowsOf({ results }))).toBe(sentence);
   });
 
-  it("stand beside each design of a comparison", () => {
+  it("appear next to each design in a comparison", () => {
     const comparison = compare([{ architecture: "single" }, { architecture: "active-active" }], {}, QUICK);
     const seconds = comparison.results.map(({ forecast }) => forecast!.perService.downtimePerYear.mean);
     const hours = `${Number((seconds[0]! / HOUR).toPrecision(2))} h`;
@@ -170,7 +170,7 @@ describe("the forecasts of several designs", () => {
     expect([inCloud.purchases[0]!.copies, toBoth / toOne]).toEqual([2, expect.closeTo(1, 2)]);
   });
 
-  it("are a column of a sweep, and three of its CSV", () => {
+  it("add one column to a sweep, and three to its CSV", () => {
     const points = [{ ...atRisk, forecast: { ...createForecast(1), atRisk: atRisk.forecast!.atRisk } }, simulated];
     const sweep = {
       vary: [{ name: "environment", values: ["0", "1"] }],
@@ -187,14 +187,14 @@ describe("the forecasts of several designs", () => {
   });
 });
 
-it("the forecast of a stack opens its answer and its report", () => {
+it("the forecast of a stack opens its text output and its report", () => {
   const found = stack("stack: {services: {api: {availability: 99.99%}}}\nobjectives: {availability: 99.98%}");
   for (const format of [briefStack, stackText])
     expect(format(found, STYLE)).toMatch(/stack alone +53 min\/year.*Expected in production.*AT RISK/s);
   expect(stackReport(found).facts[0]).toEqual(["downtime, stack alone", "53 min/year (99.990%)"]);
 });
 
-it("the page's choice of environment changes the scenario and its forecast, but not the stage", () => {
+it("choosing an environment on the web page changes the scenario and its forecast, but not the playback", () => {
   const scenario = "architecture: active-passive\n";
   const before = play({ scenario })!;
   const choose = (text: string, value: string) =>

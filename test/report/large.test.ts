@@ -14,35 +14,35 @@ const STYLE = { colour: false, width: 100 };
 const warnings = [{ code: "no-copy", text: "the data has no copy" }];
 const upTo = (count: number) => Array.from({ length: count }, (_, i) => String(i + 1));
 
-/** The first chart, which fits a page. */
+/** Renders the first chart and checks that it fits on a page. */
 async function drawn(charts: Charts): Promise<string> {
   const svg = await chartSvg([...charts.values()][0]!);
   for (const side of / width="(\d+)" height="(\d+)"/.exec(svg)!.slice(1)) expect(Number(side)).toBeLessThan(720);
   return svg;
 }
 
-describe("a sweep of 10 000 places", () => {
+describe("a sweep of 10,000 points", () => {
   function grid(nodes: number, crews: number): Sweep {
     const vary = Object.entries({ nodes, crews }).map(([name, count]) => ({ name, values: upTo(count) }));
     const points = placesOf(vary).map((at) => {
-      // Least with 7 crews, most with 6.
+      // Downtime is lowest with 7 crews and highest with 6.
       const downtimePerYear = about(Number(at.nodes) + ((Number(at.crews) + 93) % 100));
       return { at, why: null, result: { ...simulated, perService: { ...simulated.perService, downtimePerYear } } };
     });
     return { vary, points };
   }
 
-  it("is drawn along one axis, to its end", async () => {
+  it("is charted along one axis up to its last value", async () => {
     expect(await drawn(chartsOfSweep(grid(10_000, 1)))).toContain(">10000<");
   });
 
-  it("has a line a colour, the best and the worst among them, and says so", async () => {
+  it("draws one line per color, including the best and the worst, and says that others are omitted", async () => {
     const svg = await drawn(chartsOfSweep(grid(100, 100)));
     expect(svg.match(/>crews \d+</g)).toHaveLength(10);
     for (const text of [">crews 6<", ">crews 7<", "100 lines are too many"]) expect(svg).toContain(text);
   });
 
-  it("has a row for each, and short facts", { tags: "deep" }, () => {
+  it("has a row for every point, and abridged facts", { tags: "deep" }, () => {
     const sweep = grid(100, 100);
     expect(sweepText(sweep, STYLE).match(/^ {2}\d+ +\d+ /gm)).toHaveLength(10_000);
     expect(sweepCsv(sweep).match(/^\d+,\d+,/gm)).toHaveLength(10_000);
@@ -50,7 +50,7 @@ describe("a sweep of 10 000 places", () => {
   });
 });
 
-describe("a stack of 1 000 services", () => {
+describe("a stack of 1,000 services", () => {
   function many(): StackResult {
     const one = stack("stack: {services: {s1: {availability: 99.9%, outage: 2h}}}");
     const services = Object.fromEntries(
@@ -60,23 +60,23 @@ describe("a stack of 1 000 services", () => {
     return { ...one, services, singlePoints, warnings, objectives: missed.objectives, notModelled: ["earthquakes"] };
   }
 
-  it("is drawn by those that users feel most, and says why", async () => {
+  it("is charted by the services that affect users most, and says why", async () => {
     const svg = await drawn(chartsOfStack(many()));
     for (const text of [">1. s1000<", ">20. s981<", "1000 services are too many"]) expect(svg).toContain(text);
   });
 
-  it("counts in ten seconds what it does not name", () => {
+  it("counts the services that its summary does not list", () => {
     const text = briefStack(many(), STYLE);
     expect(text.match(/^ {2}s\d+ /gm)!.length + Number(/and (\d+) more/.exec(text)![1])).toBe(1000);
     expect(text).toMatch(/\[no-copy\].*single points.*…\n.*\n--details for/s);
   });
 
-  it("reports what is left out", () => {
+  it("reports what is not modeled", () => {
     expect(stackReport(many()).sections.trust).toContainEqual({ list: ["earthquakes"] });
   });
 });
 
-it("too much for ten seconds still shows that there are warnings, and where the rest is", () => {
+it("an overlong summary still mentions its warnings and points to --details", () => {
   const tell = inBrief<string[]>((body) => ({ head: ["title"], warnings: [...warnings, ...warnings], body }), "more");
   const last = "--details for more; --json for all of it";
   expect(tell(upTo(40), STYLE).split("\n")).toEqual([

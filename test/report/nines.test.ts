@@ -4,18 +4,18 @@ import { ninesTable, ninesText } from "../../src/report/nines.js";
 
 const PLAIN = { colour: false, width: 100 };
 
-// The times the essay on high availability gives for a year, rounded as it rounds them; it counts 8 766 h to the year.
+// The annual downtimes given in the essay on high availability, with its rounding. It uses a year of 8,766 hours.
 test.each([
   [0.99, 87.7 * 3600, 0.05 * 3600],
   [0.999, 8.77 * 3600, 0.005 * 3600],
   [0.9999, 52.6 * 60, 0.05 * 60],
   [0.99999, 5.26 * 60, 0.005 * 60],
-])("%d is down as long a year as the essay says", (availability, seconds, rounding) => {
+])("an availability of %d gives the annual downtime in the essay", (availability, seconds, rounding) => {
   expect(Math.abs((ninesTable(availability).rows[0]?.perYear ?? 0) - seconds)).toBeLessThanOrEqual(rounding);
 });
 
 describe("nines", () => {
-  it("is a table from two nines to six", () => {
+  it("prints a table from two nines to six", () => {
     expect(ninesText(ninesTable(), PLAIN)).toBe(
       [
         "  availability  nines  down a year  a month   a day",
@@ -28,7 +28,7 @@ describe("nines", () => {
       ].join("\n"),
     );
   });
-  it("adds money for one availability: 99.95 % of a year at $5000 a minute", () => {
+  it("adds the cost for one availability: 99.95% at $5000 a minute", () => {
     const cost = parseMoneyRate("$5000/min");
     if (!("value" in cost)) throw new Error(cost.message);
     const table = ninesTable(0.9995, cost.value);
@@ -37,11 +37,11 @@ describe("nines", () => {
     expect(table.rows[0]?.costPerMonth).toBeCloseTo(109_575, 6);
     expect(ninesText(table, PLAIN)).toContain("$1,314,900    $109,575");
   });
-  it("has whole numbers for whole nines, and none for a service that never fails", () => {
+  it("gives integers for whole nines, and null for a service that never fails", () => {
     expect(ninesTable().rows.map(({ nines }) => nines)).toEqual([2, 3, 4, 5, 6]);
     expect(ninesTable(1).rows[0]).toMatchObject({ nines: null, perYear: 0 });
   });
-  it.each([-0.1, 1.1, Number.NaN])("refuses %d", (availability) => {
+  it.each([-0.1, 1.1, Number.NaN])("rejects %d", (availability) => {
     expect(() => ninesTable(availability)).toThrow(RangeError);
   });
 });

@@ -18,7 +18,7 @@ import { noneSeen } from "./samples.js";
 
 const between = (low: number, mean: number, high: number): Estimate => ({ mean, low, high, level: 0.95 });
 
-describe("an interval decides how many digits are shown", () => {
+describe("the confidence interval determines how many digits are shown", () => {
   it.each([
     ["three digits within a tenth", duration(between(2946, 3156, 3378), "/year"), "52.6 min/year (49.1–56.3)"],
     ["two when it is wide", duration(between(600, 3156, 12_000), "/year"), "53 min/year (10–200)"],
@@ -46,7 +46,7 @@ describe("an interval decides how many digits are shown", () => {
   ])("%s", (_, text, wanted) => expect(text).toBe(wanted));
 });
 
-describe("figures without error have no interval", () => {
+describe("exact values have no confidence interval", () => {
   it.each([
     [duration(exactly(3155.76), "/year"), "52.6 min/year"],
     [duration(exactly(3.5)), "3.5 s"],
@@ -59,7 +59,7 @@ describe("figures without error have no interval", () => {
   ])("%s", (text, wanted) => expect(text).toBe(wanted));
 });
 
-describe("what was not seen is not zero, and what was not lost is not 100 %", () => {
+describe("an unobserved event is not shown as zero, nor an availability as 100%", () => {
   it.each([
     ["no downtime seen", duration(noneSeen(44.18), "/year"), "none seen; at most 44 s/year"],
     [
@@ -85,7 +85,7 @@ describe("what was not seen is not zero, and what was not lost is not 100 %", ()
   ])("%s", (_, text, wanted) => expect(text).toBe(wanted));
 });
 
-describe("an availability keeps its digits however many nines it has", () => {
+describe("an availability keeps its significant digits however many nines it has", () => {
   it.each([
     ["three nines", availability(between(0.0009, 0.001, 0.0011)), "99.9000 % (99.8900–99.9100)"],
     ["seventeen", availability(exactly(8.514e-18)), "1 − 8.514e-18"],
@@ -95,13 +95,13 @@ describe("an availability keeps its digits however many nines it has", () => {
   ])("%s", (_, text, wanted) => expect(text).toBe(wanted));
 });
 
-test("rare events are also told as the time between them", () => {
+test("rare events are also shown as the mean time between them", () => {
   expect(onceIn(exactly(0.0312))).toBe("once in 32.1 y");
   expect(onceIn(exactly(3))).toBe("");
   expect(onceIn(noneSeen(0.1))).toBe("");
 });
 
-test("a difference has a sign, and says when chance could have made it", () => {
+test("a difference has a sign, and is marked if it is not significant", () => {
   const perYear = (e: Estimate) => duration(e, "/year");
   expect(signed(between(929, 936, 943), perYear)).toBe("+15.6 min/year (15.5–15.7)");
   expect(signed(between(-4.1, 4.9, 14), perYear)).toBe("+4.9 s/year (−4.1 to 14), not clear");
@@ -109,12 +109,12 @@ test("a difference has a sign, and says when chance could have made it", () => {
   expect(signed(between(0, 0, 0), perYear)).toBe("no difference seen");
 });
 
-describe("laws", () => {
+describe("properties of number formatting", () => {
   const estimates = fc
     .tuple(fc.double({ min: 1e-12, max: 1, noNaN: true }), fc.double({ min: 1e-4, max: 0.9, noNaN: true }))
     .map(([mean, relative]) => between(mean * (1 - relative), mean, Math.min(1, mean * (1 + relative))));
 
-  test("no share is ever printed as 0 % or 100 %", () => {
+  test("no fraction is ever printed as 0% or 100%", () => {
     fc.assert(
       fc.property(estimates, fc.boolean(), (estimate, most) => {
         const text = share(most ? complement(estimate) : estimate);
@@ -125,7 +125,7 @@ describe("laws", () => {
     );
   });
 
-  test("rounding moves a figure by at most a quarter of its interval", () => {
+  test("rounding moves a value by at most a quarter of its confidence interval", () => {
     fc.assert(
       fc.property(estimates, ({ mean, low, high }) => {
         const text = rate({ mean, low, high, level: 0.95 });

@@ -9,7 +9,7 @@ const probability = fc.oneof(
   fc.double({ min: -16, max: 0, noNaN: true }).map((x) => 10 ** x),
   fc.double({ min: -16, max: 0, noNaN: true }).map((x) => 1 - 10 ** x),
 );
-/** Every number in a text. */
+/** Returns every number in a text. */
 const numbers = (text: string) =>
   [
     ...text
@@ -23,15 +23,15 @@ const digitsIn = (number: string) =>
     .replace(/^-?[0.]*/, "")
     .replace(".", "").length;
 
-describe("no figure says more than is known", () => {
-  it("a probability near one is told by what is missing", () => {
+describe("no value is printed more precisely than it is known", () => {
+  it("a probability near one is shown by its complement", () => {
     expect(chance(exactly(0.99999999999999588))).toBe("more than 99.9999 %");
     expect(chance(exactly(0.99995))).toBe("all but 0.005 %");
     expect(chance({ mean: 0.9995, low: 0.9993, high: 0.9997, level: 0.95 })).toBe("all but 0.050 % (0.030–0.070)");
     expect(chance(exactly(0.37))).toBe("37 %");
   });
 
-  it("a share is never rounded to nothing or to the whole", () => {
+  it("a fraction is never rounded to 0% or 100%", () => {
     fc.assert(
       fc.property(probability, (p) => {
         const text = formatShare(p);
@@ -46,7 +46,7 @@ describe("no figure says more than is known", () => {
     );
   });
 
-  it("a chance is never told as certain or impossible, nor in more than a line of digits", () => {
+  it("a probability is never shown as certain or impossible, nor with more than 14 digits", () => {
     fc.assert(
       fc.property(probability, (p) => {
         if (p === 0 || p === 1) return;
@@ -65,22 +65,25 @@ describe("no figure says more than is known", () => {
     ["rate", rate],
     ["duration", (e: Parameters<typeof money>[0]) => duration(e)],
     ["money", (e: Parameters<typeof money>[0]) => money(e, "USD")],
-  ] as const)("%s: mean within its interval as printed, and at most two digits beyond its half-width", (_, format) => {
-    fc.assert(
-      fc.property(size, width, (mean, relative) => {
-        const estimate = { mean, low: mean * (1 - relative), high: mean * (1 + relative), level: 0.95 };
-        const [told, low, high] = numbers(format(estimate)).map(Number);
-        if (high === undefined) return;
-        expect(low).toBeLessThanOrEqual(told!);
-        expect(told!).toBeLessThanOrEqual(high);
-        // The last digit told is no finer than a hundredth of the half-width, as printed in the same unit.
-        const step = Math.min(...numbers(format(estimate)).slice(0, 1).map(lastDigit));
-        expect(step).toBeGreaterThanOrEqual(((high - low!) / 2) * 0.009);
-      }),
-    );
-  });
+  ] as const)(
+    "%s: the printed mean lies within the printed interval, with at most two digits beyond its half-width",
+    (_, format) => {
+      fc.assert(
+        fc.property(size, width, (mean, relative) => {
+          const estimate = { mean, low: mean * (1 - relative), high: mean * (1 + relative), level: 0.95 };
+          const [told, low, high] = numbers(format(estimate)).map(Number);
+          if (high === undefined) return;
+          expect(low).toBeLessThanOrEqual(told!);
+          expect(told!).toBeLessThanOrEqual(high);
+          // The last printed digit is no finer than a hundredth of the printed half-width.
+          const step = Math.min(...numbers(format(estimate)).slice(0, 1).map(lastDigit));
+          expect(step).toBeGreaterThanOrEqual(((high - low!) / 2) * 0.009);
+        }),
+      );
+    },
+  );
 
-  it("shares, next to nothing or next to the whole, alike", () => {
+  it("a fraction near 0 or 1 is printed within its printed interval, and never as 100%", () => {
     fc.assert(
       fc.property(fc.double({ min: -7, max: -0.5, noNaN: true }), width, fc.boolean(), (x, relative, isNearOne) => {
         const p = 10 ** x;
@@ -96,7 +99,9 @@ describe("no figure says more than is known", () => {
   });
 });
 
-/** The value of the last digit of a printed number that says something: zeros that end a whole number need not. */
+/**
+ * Returns the place value of the last significant digit of a printed number. Trailing zeros of an integer do not count.
+ */
 function lastDigit(number: string): number {
   const [mantissa = "", exponent = "0"] = number.split("e");
   const zeros = mantissa.includes(".") ? 0 : (/0*$/.exec(mantissa)?.[0].length ?? 0);

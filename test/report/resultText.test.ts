@@ -10,13 +10,13 @@ import { about, exact, missed, nothingSeen, simulated } from "./samples.js";
 const PLAIN = { colour: false, width: 100 };
 const told = (result: Result) => resultText(result, PLAIN);
 
-/** The lines of one section: from its heading to the next empty line. */
+/** Returns one section of a text, from its heading to the next blank line. */
 function section(text: string, heading: string): string {
   const lines = text.slice(text.indexOf(`\n${heading}`) + 1).split("\n");
   return lines.slice(0, lines.indexOf("")).join("\n");
 }
 
-test("it begins with what was understood and follows the order in which people read", () => {
+test("the detailed output begins with the modeled design and has its sections in reading order", () => {
   const text = told(missed);
   const places = ["active-passive: 1 active + 1 standby, 2 nodes", "warning:", "Objectives", "Figures", "Durations"]
     .concat(["Causes of downtime", "Cost a year", "Assumed", "Not modelled", "Notes", "Made by"])
@@ -26,7 +26,7 @@ test("it begins with what was understood and follows the order in which people r
 });
 
 describe("objectives", () => {
-  it("says of each whether it is met, what was asked and what came out", () => {
+  it("shows the verdict, target and result of each", () => {
     expect(section(told(missed), "Objectives")).toBe(
       [
         "Objectives",
@@ -37,17 +37,17 @@ describe("objectives", () => {
       ].join("\n"),
     );
   });
-  it("without an RTO names the recovery time one could promise", () => {
+  it("names the recovery time one could promise if there is no RTO", () => {
     expect(told(simulated)).toContain("95 % of outages end within 1.25 min, 99 % within 1.5 h");
   });
-  it("does not promise what it has not seen", () => {
+  it("promises no recovery time if no outage was observed", () => {
     expect(told(nothingSeen)).toContain("none from this run, in which no outage was seen");
     expect(told(exact)).toContain("the exact reading follows no single outages");
   });
 });
 
-describe("figures", () => {
-  it("stand per service and for all, with intervals", () => {
+describe("metrics", () => {
+  it("are shown per service and combined, with confidence intervals", () => {
     expect(section(told(simulated), "Figures").split("\n").slice(0, 7).join("\n")).toBe(
       [
         "Figures  with 95 % intervals",
@@ -60,7 +60,7 @@ describe("figures", () => {
       ].join("\n"),
     );
   });
-  it("are of as many services as must be up", () => {
+  it("state how many services must be up", () => {
     const text = `architecture: n+1\nnodes: 3\nservice: {need: 1}\n`;
     const found = designOf(scenario(text));
     if ("complaints" in found) throw new Error(JSON.stringify(found.complaints));
@@ -68,13 +68,13 @@ describe("figures", () => {
     expect(told(result)).toMatch(/each service +1 of 2 up/);
     expect(briefText(result, PLAIN)).toMatch(/each service +1 of 2 up/);
   });
-  it("of one service stand once", () => {
+  it("are shown once if there is one service", () => {
     expect(told(missed)).not.toContain("each service");
   });
-  it("that are exact have no interval", () => {
+  it("have no confidence interval if they are exact", () => {
     expect(section(told(exact), "Figures")).not.toMatch(/–\d/);
   });
-  it("that are exact for other laws than asked say so at their head", () => {
+  it("say in their heading if distributions were approximated", () => {
     const note = (activity: string, by: string) =>
       `replaced: the lognormal law of ${activity} by ${by} with the same mean (--phases ${activity}=10 comes nearer)`;
     const head = (...notes: string[]) => section(told({ ...exact, notes }), "Figures").split("\n")[0];
@@ -84,16 +84,16 @@ describe("figures", () => {
       "Figures  exact for stand-ins of 2 laws (Notes)",
     );
   });
-  it("that were not seen are bounds", () => {
+  it("are shown as bounds if no event was observed", () => {
     const figures = section(told(nothingSeen), "Figures");
     expect(figures).toContain("availability         at least 99.99986 %");
     expect(figures).toContain("none seen; at most 44 s");
   });
-  it("that are not modelled are left out", () => {
+  it("are omitted if they are not modeled", () => {
     expect(told(simulated)).not.toContain("not known");
     expect(told(simulated)).not.toContain("two writers");
   });
-  it("tell what the presets leave open, as time", () => {
+  it("show the range of downtime that the presets allow", () => {
     expect(told(missed)).toContain("anything from 57.9 min to 8.59 h a year");
     const alike = { ...missed, inputUncertainty: { low: 1.5e-5, high: 1.5000001e-5 } };
     expect(told(alike)).not.toContain("anything from");
@@ -101,7 +101,7 @@ describe("figures", () => {
   });
 });
 
-test("a year within which most years stay without downtime is not told as none in the model", () => {
+test('a yearly quantile of zero is shown as "no downtime", not as "none in this model"', () => {
   const zero = { mean: 0, low: 0, high: 0, level: 0.95 };
   const rare = { mean: 12, low: 0, high: 30, level: 0.95 };
   const yearlyDowntime = { without: about(0.9), within: [], quantiles: { p50: zero, p95: zero, p99: rare } };
@@ -110,7 +110,7 @@ test("a year within which most years stay without downtime is not told as none i
   expect(years).toContain("99 % of years within  12 s (0–30)");
 });
 
-test("durations that were all of no length are no absence of durations", () => {
+test("durations that are all zero are shown as 0 s, not as absent", () => {
   const zero = { mean: 0, low: 0, high: 0, level: 0.95 };
   const timeToDetect = { mean: zero, p5: zero, p50: zero, p95: zero, p99: zero, max: 0, count: 22_426 };
   const durations = section(told({ ...simulated, timeToDetect }), "Durations");
@@ -119,7 +119,7 @@ test("durations that were all of no length are no absence of durations", () => {
 });
 
 describe("causes", () => {
-  it("are sorted, and tiny ones folded", () => {
+  it("are sorted, with tiny ones merged", () => {
     expect(
       section(told(simulated), "Causes")
         .split("\n")
@@ -132,29 +132,29 @@ describe("causes", () => {
       "            2 others          <1 %",
     ]);
   });
-  it("are left out where nothing went down", () => {
+  it("are omitted if there was no downtime", () => {
     expect(told(nothingSeen)).not.toContain("Causes");
   });
 });
 
-test("costs are added up, and a bad year is told", () => {
+test("costs are totaled, and the cost of a bad year is shown", () => {
   const cost = section(told(missed), "Cost");
   expect(cost).toContain("outages                    $52,600 (48,900–56,300)");
   expect(cost).toContain("1 year in 20 costs         $310,000 (280,000–340,000) or more");
   expect(told(simulated)).toContain("not priced: say what they cost (--downtime-cost)");
 });
 
-test("a seed with blanks is quoted for the shell that replays it", () => {
+test("a seed with spaces is quoted in the replay command", () => {
   expect(told(missed)).toContain("--seed 'a seed with blanks' --replications 1840");
   expect(told(exact)).not.toContain("--seed");
 });
 
-describe("for any sample", () => {
+describe("for every sample result", () => {
   const samples = Object.entries({ simulated, missed, exact, nothingSeen });
-  it.each(samples)("%s: never 100 %%, never ± 0, never NaN or infinity", (_, result) => {
+  it.each(samples)("%s: never prints 100 %%, ± 0, NaN or infinity", (_, result) => {
     expect(told(result)).not.toMatch(/(^|[^\d.])100(\.0*)? %|± 0|NaN|Infinity|undefined|null/m);
   });
-  it.each(samples)("%s: colour adds escape codes and nothing else", (_, result) => {
+  it.each(samples)("%s: color adds escape codes and nothing else", (_, result) => {
     const coloured = resultText(result, { ...PLAIN, colour: true });
     expect(coloured).not.toBe(told(result));
     expect(
@@ -164,7 +164,7 @@ describe("for any sample", () => {
         .join(""),
     ).toBe(told(result));
   });
-  it.each(samples)("%s: prose keeps to the width", (_, result) => {
+  it.each(samples)("%s: prose stays within the width", (_, result) => {
     const lines = resultText(result, { colour: false, width: 60 }).split("\n");
     const prose = lines.slice(lines.indexOf("Assumed"), lines.indexOf("Made by"));
     for (const line of prose) expect(line.length, line).toBeLessThanOrEqual(60);

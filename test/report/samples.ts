@@ -5,7 +5,7 @@ import type { Estimate, Quantiles, Result } from "../../src/results/result.js";
 
 const YEAR = 8766 * 3600;
 
-/** A 95 % interval of ± `relative`. */
+/** Creates an estimate with a 95% confidence interval of ± `relative` times the mean. */
 export const about = (mean: number, relative = 0.07): Estimate => ({
   mean,
   low: mean * (1 - relative),
@@ -25,7 +25,7 @@ const quantiles = (p5: number, p50: number, p95: number, p99: number, max: numbe
   count,
 });
 
-/** Figures that follow from unavailability. */
+/** Returns the metrics that follow from the unavailability. */
 function fromUnavailability(each: Estimate, all: Estimate, services: number, outages: Estimate) {
   return {
     availability: complement(all),
@@ -44,7 +44,7 @@ function fromUnavailability(each: Estimate, all: Estimate, services: number, out
   };
 }
 
-/** Five services and a spare, simulated, without objectives: down 52.596 min a year each. */
+/** A simulated result for five services and a spare, without objectives. Each service is down 52.596 min a year. */
 export const simulated: Result = {
   formatVersion: "1.0",
   scenario: "five services, one spare",
@@ -58,7 +58,7 @@ export const simulated: Result = {
   simulatedYears: 18400,
   cut: false,
   effectiveSampleSize: 1612.4,
-  // Whatever the list has beside these.
+  // Placeholder values for all other metrics.
   ...toldOf(foundBy({ ...NOBODY, share: () => about(0.5), secondsOf: () => about(1), often: () => about(1) })),
   ...fromUnavailability(about(1e-4), about(4.9e-4), 5, about(0.42)),
   served: complement(about(1e-4)),
@@ -122,12 +122,12 @@ export const simulated: Result = {
   },
 };
 
-/** Nobody saw every replication fail, nor any survive: the chance is high, and not known to be certain. */
+/** Returns the probability estimate for an event seen in every replication: high, but not known to be certain. */
 function noneSeenFailure(): Estimate {
   return { mean: null, low: 0.998, high: 1, level: 0.95 };
 }
 
-/** A pair held to objectives it misses, with money. */
+/** A result for a pair that misses its RTO, with priced outages. */
 export const missed: Result = {
   ...simulated,
   scenario: "two-node database",
@@ -173,7 +173,7 @@ export const missed: Result = {
   },
 };
 
-/** The same five services, solved: no intervals, no single outages. */
+/** An exact result for five services and a spare, without confidence intervals or outage durations. */
 export const exact: Result = {
   ...simulated,
   method: "exact",
@@ -195,7 +195,7 @@ export const exact: Result = {
   notes: ["the chain has 133 states after merging nodes that are alike"],
 };
 
-/** A run too short to see an outage. */
+/** A result from a run too short to observe an outage. */
 export const nothingSeen: Result = {
   ...simulated,
   scenario: "nothing seen",

@@ -13,20 +13,20 @@ describe("a terminal", () => {
     [undefined, 100],
     [40, 40],
     [240, 100],
-  ])("of %s columns is written to as one of %s", (given, width) => {
+  ])("that reports %s columns gets output %s columns wide", (given, width) => {
     process.stdout.columns = given as number;
     expect(textStyle().width).toBe(width);
   });
 });
 
-describe("a table in a narrow place", () => {
+describe("a table that is too wide", () => {
   const rows = [
     ["", "candidate", "infrastructure", "down a year", ""],
     ["→", "active-passive/2/next-business-day", "$14,120", "3.62 min", "the advice"],
     ["", "single/1", "$5,280", "15.35 min", "no second server"],
   ];
 
-  it("loses nothing but the end of its last cells", () => {
+  it("truncates only its last column if that is enough", () => {
     expect(fitted(rows, 80)).toEqual([
       "     candidate                           infrastructure  down a year",
       "  →  active-passive/2/next-business-day  $14,120         3.62 min     the advice",
@@ -34,7 +34,7 @@ describe("a table in a narrow place", () => {
     ]);
   });
 
-  it("becomes text where figures would be lost", () => {
+  it("becomes wrapped text if values would be cut off", () => {
     expect(fitted(rows, 40)).toEqual([
       "  → active-passive/2/next-business-day:",
       "    infrastructure $14,120, down a year",

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { expect, it } from "vitest";
 
-it("each *.deep.test.ts begins with its tag, as neither `npm test` nor `npm run test:deep` would run it without", () => {
+it("every *.deep.test.ts begins with its tag, without which neither `npm test` nor `npm run test:deep` would run it", () => {
   const tests = resolve(import.meta.dirname, "..");
   const deep = readdirSync(tests, { recursive: true, encoding: "utf8" }).filter((file) =>
     file.endsWith(".deep.test.ts"),

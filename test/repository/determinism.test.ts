@@ -9,16 +9,16 @@ const sources = readdirSync(src, { recursive: true, encoding: "utf8" })
   .filter((file) => file.endsWith(".ts"));
 const EXEMPT_PATHS = [
   "cli/",
-  // The presets of the package are read in one place, so that the library has them too.
+  // The package's presets are read in one place, so that the library has them too.
   "api/catalogue.ts",
-  // Who does a task goes by the clock, and changes no result: test/parallel sees to that.
+  // Task scheduling uses the clock but affects no result, as test/parallel checks.
   "parallel/",
-  // The page cuts its first, rough figures short by the clock.
+  // The web page limits its rough first estimates by the clock.
   "web/engine/worker.ts",
 ];
 const pure = sources.filter((file) => !EXEMPT_PATHS.some((path) => file.startsWith(path)));
 
-describe("below the command line nothing depends on the day, the machine or the engine", () => {
+describe("code below the command line does not depend on the date, the machine or the JavaScript engine", () => {
   it.each([
     ["chance", "const u = Math.random();", "Math", "keyed stream"],
     ["a logarithm", "const h = -Math.log(u);", "Math", "log of src/kernel/math/maths.ts"],
@@ -41,7 +41,7 @@ describe("below the command line nothing depends on the day, the machine or the 
     ["the locale", "n.toLocaleString();", "toLocaleString", "locale"],
     ["the alphabet", "a.localeCompare(b);", "localeCompare", "locale"],
     ["Intl", 'new Intl.NumberFormat("de");', "Intl", "locale"],
-  ])("sees %s: %s", (_, text, found, instead) => {
+  ])("detects %s: %s", (_, text, found, instead) => {
     const seen = impurities(`\n${text}`);
     expect(seen).toEqual([{ line: 2, found, instead: expect.stringContaining(instead) }]);
   });
@@ -54,7 +54,7 @@ describe("below the command line nothing depends on the day, the machine or the 
     ["regular expressions", "const r = /Date|Math.random()/;"],
     ["members that share a name", "const o = { process: 1 }; o.process; interface I { Date: string; console(): void }"],
     ["packages", 'import { z } from "zod"; import { log } from "../kernel/maths.js";'],
-  ])("leaves %s in peace", (_, text) => {
+  ])("allows %s", (_, text) => {
     expect(impurities(text)).toEqual([]);
   });
 
@@ -62,7 +62,7 @@ describe("below the command line nothing depends on the day, the machine or the 
     expect(EXEMPT_PATHS.filter((path) => !sources.some((file) => file.startsWith(path)))).toEqual([]);
   });
 
-  it("holds in every file of the floors below src/cli", () => {
+  it("holds in every file of the layers below src/cli", () => {
     expect(pure.length).toBeGreaterThan(30);
     const seen = pure.flatMap((file) =>
       impurities(readFileSync(join(src, file), "utf8"), file).map(

@@ -11,15 +11,15 @@ const pages = [
   ...readdirSync(join(root, "docs")).map((file) => `docs/${file}`),
 ].filter((file) => file.endsWith(".md"));
 
-describe("docs", () => {
-  it("have the tables that follow from the program", () => {
+describe("the docs", () => {
+  it("have up-to-date generated tables", () => {
     const { status, stderr } = spawnSync(process.execPath, [join(root, "docs/tables.mjs"), "--check"], {
       encoding: "utf8",
     });
     expect({ status, stderr }).toEqual({ status: 0, stderr: "" });
   });
 
-  it.each(pages)("%s links to what there is", (page) => {
+  it.each(pages)("%s has no broken relative links", (page) => {
     const links = [...readFileSync(join(root, page), "utf8").matchAll(/\]\((?!https?:|#)([^)#]+)/g)].map(
       ([, link]) => link!,
     );

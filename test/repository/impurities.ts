@@ -1,7 +1,7 @@
 import { isBuiltin } from "node:module";
 import ts from "typescript";
 
-/** Members of Math that IEEE 754 or the language fixes to the last bit on every engine. */
+/** The members of `Math` that IEEE 754 or the language specifies to the last bit on every engine. */
 const exactMath = new Set(
   "abs ceil clz32 floor fround imul max min round sign sqrt trunc E LN10 LN2 LOG10E LOG2E PI SQRT1_2 SQRT2".split(" "),
 );
@@ -23,9 +23,9 @@ export interface Impurity {
 }
 
 /**
- * What in a source text could make the same seed give other bytes on another day, machine or engine: chance,
- * clocks, the environment, the locale, and mathematics that engines round differently. Reads the syntax tree, so
- * words in comments and strings do not count.
+ * Finds source code that could make the same seed give different output on another day, machine or engine: randomness,
+ * clocks, the environment, the locale, and math that engines round differently. It reads the syntax tree, so comments
+ * and strings do not count.
  */
 export function impurities(source: string, file = "source.ts"): Impurity[] {
   const tree = ts.createSourceFile(file, source, ts.ScriptTarget.ES2022, true);
@@ -43,7 +43,7 @@ export function impurities(source: string, file = "source.ts"): Impurity[] {
   return found;
 }
 
-/** What to write instead of this node, or undefined when there is nothing wrong with it. */
+/** Returns advice on what to write instead of this node, or undefined if the node is fine. */
 function insteadOf(node: ts.Node): string | undefined {
   if (ts.isBinaryExpression(node)) return insteadOfPower(node);
   if (ts.isIdentifier(node)) return insteadOfName(node);
@@ -53,7 +53,7 @@ function insteadOf(node: ts.Node): string | undefined {
   return undefined;
 }
 
-/** Whole powers that stand in the text are exact where they matter; of negative ones, only those of two. */
+/** Allows literal integer exponents, which are exact where it matters. Negative ones are allowed only for base 2. */
 function insteadOfPower(node: ts.BinaryExpression): string | undefined {
   const { AsteriskAsteriskToken, AsteriskAsteriskEqualsToken } = ts.SyntaxKind;
   const kind = node.operatorToken.kind;
@@ -84,7 +84,7 @@ function insteadOfMath(node: ts.Identifier): string | undefined {
   return `use ${parent.name.text} of src/kernel/math/maths.ts: engines round Math.${parent.name.text} differently`;
 }
 
-/** A key or member that only happens to share a global's name: `{ process: 1 }`, `interface { Date: string }`. */
+/** Checks for a key or member that merely shares a global's name: `{ process: 1 }`, `interface { Date: string }`. */
 function isMemberName(node: ts.Identifier): boolean {
   const { parent } = node;
   const named =

@@ -14,7 +14,7 @@ interface Cruise {
   summary: { violations: { from: string; to: string; rule: { name: string } }[] };
 }
 
-/** What `npm run layers` sees in the folder `src` of a tree. */
+/** Returns what `npm run layers` finds in the `src` folder of a tree. */
 function cruise(tree: string): Cruise {
   const program = join(root, "node_modules/dependency-cruiser/bin/dependency-cruise.mjs");
   const run = spawnSync(process.execPath, [program, "--config", config, "--output-type", "json", "src"], {
@@ -25,12 +25,12 @@ function cruise(tree: string): Cruise {
   return JSON.parse(run.stdout);
 }
 
-/** The folders of src/cluster, lowest first. */
+/** The folders of src/cluster, lowest layer first. */
 const rooms = rules.flatMap(({ name }) => /^cluster-(\w+)-imports-down-only$/.exec(name)?.[1] ?? []);
 
 const INDEX = `export { a } from "./cli/a.js"; export { lib } from "./report/framed.js";`;
 
-/** One violation of each rule: rule, the file that breaks it, its text. */
+/** One violation of each rule: the rule, the file that breaks it, and that file's text. */
 const planted: [rule: string, file: string, text: string][] = [
   ...rooms.map((room, i): [string, string, string] => [
     `cluster-${room}-imports-down-only`,
@@ -104,7 +104,7 @@ const innocent: [file: string, text: string][] = [
   ["test/a.ts", `export const a = 1;`],
 ];
 
-describe("the floors of src", () => {
+describe("the layers of src", () => {
   const tree = mkdtempSync(join(tmpdir(), "hasim-layers-"));
   afterAll(() => rmSync(tree, { recursive: true, force: true }));
 
@@ -124,18 +124,18 @@ describe("the floors of src", () => {
       expect(seen.map((violation) => `${violation.rule.name} ${violation.from}`)).toContain(`${rule} src/${file}`);
     });
 
-    it("what is allowed is left in peace: a scenario names an architecture, a chart loads vega when drawn", () => {
+    it("allowed imports pass: a scenario imports an architecture, and a chart loads vega lazily", () => {
       expect(seen.filter(({ from }) => /(down|lazy)\.ts$/.test(from) && !/orphan/.test(from))).toEqual([]);
     });
   });
 
-  it("every rule is proved above, and says why and what to do", () => {
+  it("every rule is tested above, and says why it exists and what to do", () => {
     expect(rules.map((rule) => rule.name).sort()).toEqual(planted.map(([rule]) => rule).sort());
     for (const rule of rules) expect(rule.comment).toMatch(/^Why: .+ Do: .+/s);
   });
 
   it(
-    "hold in this repository, where every source file is seen",
+    "are respected in this repository, with every source file checked",
     { tags: "deep" },
     () => {
       const files = readdirSync(join(root, "src"), { recursive: true, encoding: "utf8" });

@@ -8,7 +8,7 @@ const src = resolve(import.meta.dirname, "../../src");
 const names = ARCHITECTURES.map(({ name }) => name);
 const INSTEAD = "ask for a trait that it declares (src/cluster/traits.ts), or add one there";
 
-describe("only src/architectures knows architectures by name", () => {
+describe("only src/architectures refers to architectures by name", () => {
   it.each([
     ["a comparison", 'if (architecture !== "active-passive") return [];', '"active-passive"'],
     ["a plain word compared", 'const counts = scenario.architecture === "quorum" && policy;', '"quorum"'],
@@ -17,11 +17,11 @@ describe("only src/architectures knows architectures by name", () => {
     ["a constant", 'export const TRAINING = "training";', '"training"'],
     ["a key", 'const steps = { "warm-standby": ["scaleUp"] };', '"warm-standby"'],
     ["a template", "f(`n+m`);", "`n+m`"],
-  ])("sees %s: %s", (_, text, found) => {
+  ])("detects %s: %s", (_, text, found) => {
     expect(namesOfDesigns(`\n${text}`, names)).toEqual([{ line: 2, found }]);
   });
 
-  it("sees each of a list", () => {
+  it("detects each name in a list", () => {
     expect(namesOfDesigns('const ALONE = ["single", "backup-and-restore"];', names)).toHaveLength(2);
   });
 
@@ -31,7 +31,7 @@ describe("only src/architectures knows architectures by name", () => {
     ["a kind of work", 'const isTraining = services.some(({ kind }) => kind === "training");'],
     ["an example", 'throw inputProblem("--arch", "say what to look at", "--arch n+1");'],
     ["a comment", '/* "n+1" and "n+m" */ const a = 1;'],
-  ])("leaves %s in peace: %s", (_, text) => {
+  ])("allows %s: %s", (_, text) => {
     expect(namesOfDesigns(text, names)).toEqual([]);
   });
 

@@ -6,9 +6,10 @@ export interface Known {
 }
 
 /**
- * Where a source text knows architectures by name. Names with a sign in them (n+1, active-passive) mean nothing else; a plain word (quorum,
- * training) may be a section, a step or a kind of work, and is a name only where an architecture is held against it, where it stands beside
- * other names, or where a constant is made of it. Examples within a longer text (`--arch n+1`) know nothing.
+ * Finds where source code refers to an architecture by name. Names with punctuation (n+1, active-passive) always count.
+ * A plain word (quorum, training) can also be a section, a step or a workload kind, so it counts only if it is compared
+ * with an architecture, listed with other names, or assigned to a constant. Names inside longer strings (`--arch n+1`)
+ * do not count.
  */
 export function namesOfDesigns(source: string, names: readonly string[], file = "source.ts"): Known[] {
   const tree = ts.createSourceFile(file, source, ts.ScriptTarget.ES2022, true);
@@ -25,7 +26,7 @@ export function namesOfDesigns(source: string, names: readonly string[], file = 
   return found;
 }
 
-/** Is a plain word the name of an architecture here? */
+/** Checks whether a plain word is used as the name of an architecture here. */
 function isMeant(node: ts.StringLiteralLike, names: readonly string[]): boolean {
   const { parent } = node;
   const isAbout = (other: ts.Node): boolean => /architecture|design/i.test(other.getText());

@@ -30,7 +30,7 @@ const PAIR = [
   "coverage: 100%",
 ].join("\n");
 
-/** What each command prints, made as it makes it. */
+/** The JSON output of each command, produced as the command does. */
 const printed: Readonly<Record<string, readonly [schema: object, outputs: () => readonly string[]]>> = {
   plan: [
     jsonSchema("plan", planSchema),
@@ -91,7 +91,7 @@ const printed: Readonly<Record<string, readonly [schema: object, outputs: () => 
 };
 
 describe.each(Object.entries(printed))("%s --json", (_, [schema, outputs]) => {
-  it("fits its published schema, which refuses something else", () => {
+  it("matches its published schema, which rejects other documents", () => {
     const validate = new Ajv2020({ strict: true, allowUnionTypes: true }).compile(schema);
     const parsed = outputs().map((output) => JSON.parse(output) as object);
     for (const one of parsed) expect(validate(one), JSON.stringify(validate.errors)).toBe(true);
@@ -101,7 +101,7 @@ describe.each(Object.entries(printed))("%s --json", (_, [schema, outputs]) => {
   });
 });
 
-test("a problem in JSON says what stands at its place, and what to write instead", () => {
+test("a problem in JSON includes the offending value and a suggestion", () => {
   const read = readScenario("architecture: n+1\ntakeover: 2 huors\n", "s.yaml", catalogue);
   expect(JSON.parse(problemsJson("problems" in read ? read.problems : []))).toEqual({
     formatVersion: "1.0",

@@ -11,28 +11,28 @@ const schema = jsonSchema("result", resultSchema);
 const validate = new Ajv2020({ strict: true, allowUnionTypes: true }).compile(schema);
 
 describe.each(samples)("%s", (_, result) => {
-  it("fits the published schema, for ajv and for the program", () => {
+  it("matches the published schema, for both ajv and the program", () => {
     const parsed: unknown = JSON.parse(toJson(result));
     expect(validate(parsed), JSON.stringify(validate.errors)).toBe(true);
     expect(resultSchema.safeParse(parsed).success).toBe(true);
   });
-  it("loses no key on its way", () => {
+  it("loses no key in serialization", () => {
     const plain = JSON.parse(JSON.stringify(result));
     expect(JSON.parse(toJson(result))).toEqual(plain);
   });
-  it("has the same bytes whatever the order its keys were made in", () => {
+  it("serializes identically regardless of key order", () => {
     const reversed = Object.fromEntries(Object.entries(result).reverse()) as unknown as Result;
     expect(toJson(reversed)).toBe(toJson(result));
   });
 });
 
-test("no end is null: JSON has no infinity", () => {
+test("an infinite bound is null, since JSON has no infinity", () => {
   expect(toJson(nothingSeen)).toContain(
     '"planned": {\n    "mean": null,\n    "low": 0,\n    "high": null,\n    "level": 1\n  }',
   );
 });
 
-test("a figure that is no number is a fault, not a null", () => {
+test("a NaN is an error, not a null", () => {
   expect(() => toJson({ ...simulated, nodes: Number.NaN })).toThrow(/nodes/);
 });
 
@@ -40,11 +40,11 @@ test.each([
   ["a missing key", { formatVersion: "1.0" }],
   ["another version", { ...simulated, formatVersion: "2.0" }],
   ["a bare number for an estimate", { ...simulated, availability: 0.999 }],
-])("refuses %s", (_, document) => {
+])("rejects %s", (_, document) => {
   expect(validate(JSON.parse(JSON.stringify(document)))).toBe(false);
 });
 
-test("it is JSON Schema 2020-12 and lets later versions add keys", () => {
+test("the schema is JSON Schema 2020-12 and lets later versions add keys", () => {
   expect(schema).toMatchObject({ $schema: "https://json-schema.org/draft/2020-12/schema" });
   expect(validate({ ...JSON.parse(toJson(simulated)), later: 1 })).toBe(true);
 });

@@ -3,7 +3,7 @@ import { answer, designOf, type Question } from "../../src/study/answer.js";
 import { type Ask, DEFAULT_ASK } from "../../src/study/method/ask.js";
 import { scenario } from "./catalogue.js";
 
-/** What the program answers to a scenario that must be right. */
+/** Evaluates a scenario that must be valid. */
 export function answered(text: string, how: Partial<Ask> = {}): Result {
   const { scenario, design } = parseQuestion(text);
   return answer(scenario, design, { ...DEFAULT_ASK, ...how });

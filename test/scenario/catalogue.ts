@@ -6,7 +6,7 @@ import type { Overrides } from "../../src/scenario/overrides.js";
 import { readScenario } from "../../src/scenario/readScenario.js";
 import type { Scenario } from "../../src/scenario/scenario.js";
 
-/** Tests and benchmarks run in the folder of the package. */
+/** Tests and benchmarks run in the package's root folder. */
 const models = new URL("models/", pathToFileURL(`${process.cwd()}/`));
 
 /** The shipped presets. */
@@ -17,14 +17,14 @@ export const catalogue: Catalogue = readCatalogue(
     .map((name) => ({ name: `models/${name}`, text: readFileSync(new URL(name, models), "utf8") })),
 );
 
-/** The scenario of a text that must be right. */
+/** Parses a scenario that must be valid. */
 export function scenario(text: string, overrides: Overrides = {}): Scenario {
   const read = readScenario(text, "x.yaml", catalogue, overrides);
   if ("problems" in read) throw new Error(read.problems.map(formatProblem).join("\n"));
   return read.scenario;
 }
 
-/** The problems of a text that must be wrong, one a line. */
+/** Returns the formatted problems of a scenario, or an empty list if it is valid. */
 export function problems(text: string, overrides: Overrides = {}): string[] {
   const read = readScenario(text, "x.yaml", catalogue, overrides);
   return "problems" in read ? read.problems.map(formatProblem) : [];

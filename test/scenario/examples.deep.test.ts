@@ -8,7 +8,7 @@ const examples = readdirSync("scenarios")
   .map((name) => `scenarios/${name}`)
   .filter((file) => file.endsWith(".yaml") && /^expect:/m.test(readFileSync(file, "utf8")));
 
-it.each(examples)("%s is as it expects", async (file) => {
+it.each(examples)("%s meets its expectations", async (file) => {
   const { stdout, code } = await hasim(["verify", resolve(file)]);
   expect(stdout).toMatch(/^ok /);
   expect(code).toBe(0);

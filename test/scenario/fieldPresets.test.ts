@@ -7,7 +7,7 @@ import { catalogue } from "./catalogue.js";
 const HOUR = 3600;
 const HOURS_PER_YEAR = 8766;
 
-/** By how many standard errors an estimate with a 95% interval misses a value. */
+/** Returns the number of standard errors by which an estimate with a 95% confidence interval misses a value. */
 const countErrors = ({ mean, low, high }: Estimate, value: number): number =>
   Math.abs(mean! - value) / ((high - low) / (2 * 1.96));
 
@@ -33,7 +33,7 @@ describe("GPU servers", () => {
     expect(computeUnavailability(server("gpu: {}", repair)) / expected(0.78, hours)).toBeCloseTo(1, 2);
   });
 
-  it.each(["gpu", "GPU", "cpu"])("leave a custom mode named %s with its own life as it is", (name) => {
+  it.each(["gpu", "GPU", "cpu"])("leave a custom mode named %s with its own lifetime unchanged", (name) => {
     const result = solve(server(`${name}: {life: 1y}`));
     expect(result.unavailability.mean! / expected(1, 6)).toBeCloseTo(1, 2);
     expect(result.assumptions.map(({ what }) => what)).toContain(`failures.${name}.crew`);
@@ -53,13 +53,13 @@ describe("GPU servers", () => {
 
 it("rare-event sampling finds the downtime of a pair with the heavy-tailed repairs of a contract", () => {
   const [rate, mean, sigma] = [1 / HOURS_PER_YEAR, 6, 1.3];
-  // The chance that the other node survives a repair, E[exp(−rate·X)], by quadrature over the normal density.
+  // The probability that the other node survives a repair, E[exp(−rate·X)], by quadrature over the normal density.
   let survives = 0;
   for (let z = -10; z < 10; z += 0.01) {
     const hours = mean * Math.exp(sigma * z - sigma ** 2 / 2);
     survives += (0.01 * Math.exp(-rate * hours - z ** 2 / 2)) / Math.sqrt(2 * Math.PI);
   }
-  // Renewal reward from the start of one repair to the next, with one crew.
+  // Renewal-reward theorem, over a cycle from the start of one repair to the next, with one crew.
   const exact = (mean - (1 - survives) / rate) / (mean + survives / (2 * rate));
   const { unavailability, method } = simulate(
     `architecture: active-active\nnodes: 2\nservice: {need: 1}\ndetection: immediate\ntakeover: immediate\ncoverage: 100%

@@ -27,14 +27,14 @@ function scenarioIn(file: string): Scenario {
   return read.scenario;
 }
 
-describe("every scenario that is shipped", () => {
-  it.each(files)("%s is read without problems, and its design accepts it", (file) => {
+describe("every shipped scenario", () => {
+  it.each(files)("%s parses without problems, and its architecture accepts it", (file) => {
     const { architecture, spec, needs } = scenarioIn(file);
     if (file.startsWith("decisions/")) expect(needs).toBeDefined();
     if (needs === undefined) expect(architectureNamed(architecture)?.complaints(spec)).toEqual([]);
   });
 
-  it("has only activities that are named in words, and by --phases", () => {
+  it("has only activities with a display name and a --phases name", () => {
     const models = files.flatMap((file) => {
       const { architecture, spec, needs } = scenarioIn(file);
       return needs ? [] : [architectureNamed(architecture)!.design(spec).model];
@@ -44,7 +44,7 @@ describe("every scenario that is shipped", () => {
     expect(untold, "say in src/cluster/trace/lawNames.ts what each of these is called").toEqual([]);
   });
 
-  it("has only figures that the list says the name and the meaning of", () => {
+  it("has only metrics with a documented name and meaning", () => {
     const figures = files.flatMap((file) => {
       const scenario = scenarioIn(file);
       if (scenario.needs) return [];
@@ -58,13 +58,13 @@ describe("every scenario that is shipped", () => {
     expect(untold, "say in src/metrics/own.ts what each of these is").toEqual([]);
   });
 
-  it.each(files)("%s begins by saying what it teaches, and has a title", (file) => {
+  it.each(files)("%s starts with a comment on what it teaches, and has a title", (file) => {
     const text = textOf(file);
     expect(text).toMatch(/^# .+\n#\n# .+/);
     expect(text).toMatch(/^title: .+$/m);
   });
 
-  it("shows every architecture", () => {
+  it("covers every architecture", () => {
     const shown = new Set(everyday.map((file) => scenarioIn(file).architecture));
     const missing = ARCHITECTURES.map(({ name }) => name).filter((name) => !shown.has(name));
     expect(missing, "give each of these a scenario in scenarios/ that teaches what it is for").toEqual([]);
@@ -97,7 +97,7 @@ describe("the reference scenarios", () => {
   };
 
   it.each(Object.entries(fixture.cases))(
-    "%s expects every figure that is known of it",
+    "%s expects every metric that is known exactly",
     (name, { parameters, exact }) => {
       const { expect: expected, horizon } = scenarioIn(`reference/${name}.yaml`);
       expect(horizon).toBe(parameters.T * HOUR);
@@ -111,7 +111,7 @@ describe("the reference scenarios", () => {
     },
   );
 
-  it("include the closed forms, of which only the memoryless ones bind the exact reading", () => {
+  it("include the closed forms, of which only the exponential ones constrain the exact solver", () => {
     const within = (name: string) => scenarioIn(`reference/${name}.yaml`).expect.map((one) => one.within?.relative);
     for (const standby of ["hot", "cold"]) {
       expect(within(`${standby}-exponential`)).toEqual([1e-9]);
@@ -120,8 +120,8 @@ describe("the reference scenarios", () => {
   });
 });
 
-describe("the decisions", () => {
-  it.each(inFolder("decisions"))("%s says what the plan must recommend, or what stands in the way", (file) => {
+describe("the decision scenarios", () => {
+  it.each(inFolder("decisions"))("%s states the expected recommendation or obstacle", (file) => {
     const figures = scenarioIn(file).expect.map(({ figure }) => figure);
     const advice = ["recommendation.strategy", "recommendation.candidate.architecture"];
     const obstacle = ["obstacle.relaxations.0.objective"];
@@ -129,25 +129,25 @@ describe("the decisions", () => {
   });
 
   const documentOf = (file: string): Record<string, unknown> => parse(textOf(file));
-  /** Of each question that is the twin of another one: its name, and the other's. */
+  /** Each scenario that is a variant of another, paired with that other. */
   const TWINS = inFolder("decisions").flatMap((file) => {
     const [, other] = /^# Variant of ([\w-]+\.yaml) with one input changed/.exec(textOf(file)) ?? [];
     return other ? [[file, `decisions/${other}`] as const] : [];
   });
 
-  it.each(TWINS)("%s and %s differ in one input alone, and in the answer", (twin, question) => {
+  it.each(TWINS)("%s and %s differ in exactly one input, and in the result", (twin, question) => {
     const [one, other] = [documentOf(twin), documentOf(question)];
     const asked = (document: object) => ({ ...document, title: null, expect: null });
     expect(differences(asked(one), asked(other))).toBe(1);
     expect(one.expect).not.toEqual(other.expect);
   });
 
-  it("each have a twin", () => {
+  it("each have a variant with one input changed", () => {
     expect(inFolder("decisions")).toEqual([...new Set(TWINS.flat())].sort());
   });
 });
 
-/** In how many places two documents differ; what one of them has alone is one. */
+/** Counts the differences between two documents. A part that only one has counts once. */
 function differences(one: unknown, other: unknown): number {
   const isBlock = (part: unknown) => typeof part === "object" && part !== null;
   if (!isBlock(one) || !isBlock(other)) return one === other ? 0 : 1;

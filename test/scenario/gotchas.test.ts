@@ -8,10 +8,10 @@ const rows = read("scenarios/gotchas.md")
   .split("\n")
   .filter((line) => /^\| \d+ \|/.test(line));
 
-/** Folders of which `hasim verify` plays every scenario in the tests: test/cli/essay.deep.test.ts and drill.test.ts. */
+/** Folders whose scenarios are all run through `hasim verify` by test/cli/essay.deep.test.ts and drill.test.ts. */
 const VERIFIED = /^scenarios\/(essay|drills)\//;
 
-it("the table of gotchas has all 22", () => {
+it("the gotchas table has all 22 entries", () => {
   expect(rows.map((row) => Number(row.split("|")[1]))).toEqual(Array.from({ length: 22 }, (_, i) => i + 1));
 });
 
@@ -19,7 +19,7 @@ describe.each(rows.map((row) => [row.split("|")[2]!.trim(), row] as const))("%s"
   const commands = [...row.matchAll(/`npx hasim (run|drill) (\S+?)(?: --details)?`/g)];
   const tests = [...row.matchAll(/`(test\/[^`]+)`/g)].map(([, file]) => file!);
 
-  it("is shown by scenarios that are verified, each with the command it is for", () => {
+  it("is demonstrated by verified scenarios, each with the right command", () => {
     expect(commands.length).toBeGreaterThan(0);
     for (const [, command, file] of commands) {
       expect(file).toMatch(VERIFIED);

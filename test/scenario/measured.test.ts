@@ -21,7 +21,7 @@ const files = readdirSync(folder).filter((name) => name.endsWith(".yaml"));
 const fileOf = ({ system, setting, fault }: Measured) =>
   `${[system, setting, fault].join("-").replaceAll("_", "-")}.yaml`;
 
-/** What a file must say of a measured row, and of it in words of the platform. */
+/** Lists a system's measurements, each with its scenario file and the drill that the file must specify. */
 function row<S>({ system, protocol, settings, faults }: Reading<S>) {
   return measuredOf(system).map((measured) => ({
     file: fileOf(measured),
@@ -46,7 +46,7 @@ const rows = [
 
 const FIGURES = { timeToDetect: "ttd", timeToRecover: "ttr" } as const;
 
-/** The 99 % order-statistic interval of each quantile, widened by 0.1 s and 5 %. */
+/** Returns the 99% order-statistic confidence interval of each quantile, widened by 0.1 s and 5%. */
 function expectations(measured: Measured) {
   return Object.entries(FIGURES).flatMap(([figure, column]) => {
     const seen = measured[column];
@@ -62,7 +62,7 @@ function expectations(measured: Measured) {
   });
 }
 
-it("there is a file for every setting and fault that was measured 20 times, and no other", () => {
+it("there is exactly one file for each setting and fault that was measured 20 times", () => {
   expect(rows.length).toBeGreaterThanOrEqual(19);
   expect(rows.map(({ file }) => file).sort()).toEqual([...files].sort());
 });
@@ -70,14 +70,14 @@ it("there is a file for every setting and fault that was measured 20 times, and 
 describe.each(rows)("$file", ({ file, measured, drill }) => {
   const read = scenario(readFileSync(new URL(file, folder), "utf8"));
 
-  it("asks for the settings and the fault that were measured", () => {
+  it("specifies the measured settings and fault", () => {
     expect(read.drill).toMatchObject(drill);
-    // What was measured is the servers' part: no client stood there.
+    // The measurements cover only the servers; no client was involved.
     const own = (settings: object) => Object.keys(settings).filter((name) => name !== "clients");
     expect(own(read.drill?.settings ?? {}).sort()).toEqual(own(drill.settings as object).sort());
   });
 
-  it("expects what was measured, to the millisecond, and names its source", () => {
+  it("expects the measured values to the millisecond, and names its source", () => {
     const expected = expectations(measured);
     expect(read.expect.map(({ figure }) => figure)).toEqual(expected.map(({ figure }) => figure));
     for (const [i, { least, greatest }] of expected.entries()) {

@@ -17,7 +17,7 @@ it.each([
     "needs: {services: [{name: shop}, {name: model, kind: training}]}",
     "needs.services[1].kind: is a job, and what else is asked for is a service",
   ],
-])("a plan refuses %s", (_, text, said) => expect(problems(text).join("\n")).toContain(said));
+])("a plan rejects %s", (_, text, said) => expect(problems(text).join("\n")).toContain(said));
 
 it.each([
   [
@@ -29,4 +29,4 @@ it.each([
     "how a second site takes over, which some designs have",
     "recovery: {declare: 30min}\nneeds: {objectives: {rto: {region: 2h}}}",
   ],
-])("a plan takes %s", (_, text) => expect(problems(text)).toEqual([]));
+])("a plan accepts %s", (_, text) => expect(problems(text)).toEqual([]));

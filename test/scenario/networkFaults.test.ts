@@ -5,10 +5,10 @@ const head = "architecture: quorum\nnodes: 5\n";
 const beats = "detection: {heartbeat: {every: 1s, misses: 3}}\n";
 const rooms = "racks: [{name: here, nodes: 3}, {name: there, nodes: 2}, {name: empty, nodes: 0}]";
 
-/** The problems of a network written on line 4, after its heartbeats. */
+/** Returns the problems of a `network` section written after the heartbeat settings, on line 4. */
 const of = (network: string, more = beats) => problems(`${head}${more}network: {${network}}\n`);
 
-describe("partitions that cannot be are refused, with place and advice", () => {
+describe("impossible partitions are rejected with a source location and a suggestion", () => {
   it.each([
     [
       "partitions: [{kind: sideways}]",
@@ -57,7 +57,7 @@ describe("partitions that cannot be are refused, with place and advice", () => {
     for (const [i, text] of said.entries()) expect(found[i]).toContain(text.split("is not known")[0]);
   });
 
-  it("a ring of three reaches everybody, and one of a thousand is too many", () => {
+  it("rejects a ring of 3 or 1,000 nodes, and a majority partition of 2", () => {
     expect(problems(`architecture: quorum\nnodes: 3\nnetwork: {partitions: [{kind: ring}]}\n`)[0]).toContain(
       "takes 4 to 300 nodes, not 3: on a smaller ring everybody reaches everybody (such as kind: one)",
     );
@@ -72,7 +72,7 @@ describe("partitions that cannot be are refused, with place and advice", () => {
     ).toContain("divides at least 3 nodes, not 2");
   });
 
-  it("sides: racks between, named nodes against the others, halves around the middle, drawn ones none", () => {
+  it("assigns sides by racks, by named nodes or by halves, and none for random partitions", () => {
     const sides = (partition: string) =>
       scenario(`${head}network: {${rooms}, partitions: [${partition}]}\n`).spec.network!.partitions![0]!.sides;
     expect(sides("{kind: split, between: [there, here]}")).toEqual([2, 2, 2, 1, 1]);
@@ -84,7 +84,7 @@ describe("partitions that cannot be are refused, with place and advice", () => {
   });
 });
 
-describe("loss and latency that cannot be, or would change nothing", () => {
+describe("rejects loss and latency that are impossible or have no effect", () => {
   it.each([
     ["loss: 100%", beats, "network.loss: nobody would ever hear of anybody (such as 1%)"],
     [
@@ -132,7 +132,7 @@ describe("loss and latency that cannot be, or would change nothing", () => {
     expect(found.join("\n")).toContain(said);
   });
 
-  it("an experiment's shape belongs to a partition", () => {
+  it("in an experiment, only a partition may have a shape", () => {
     const fault = (text: string) => problems(`${head}experiment: {faults: [{at: 1s, ${text}}]}\n`);
     expect(fault("kind: freeze, shape: one-way")[0]).toContain("shape: belongs to partition, not to freeze");
     expect(fault("kind: partition, target: majorities-ring, shape: bridge")[0]).toContain(

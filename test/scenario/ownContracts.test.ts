@@ -8,8 +8,8 @@ import { catalogue } from "./catalogue.js";
 const read = (text) => readScenario(text, "s.yaml", catalogue);
 const problemsOf = (text) => read(text).problems.map(formatProblem);
 
-describe("a repair contract of one's own", () => {
-  it("repairs and costs as it says, and is otherwise like the one it names", () => {
+describe("a custom repair contract", () => {
+  it("has its own repair time and price, and inherits the rest", () => {
     const text =
       "architecture: single\nrepairContract: gold\nrepairContracts: {gold: {like: four-hour, repair: 10h, price: $70/month}}";
     const { scenario } = read(text);
@@ -19,18 +19,18 @@ describe("a repair contract of one's own", () => {
     expect(scenario.assumptions.map(({ what }) => what)).not.toContain("repair");
   });
 
-  it("changes a preset where it has its name", () => {
+  it("overrides a preset of the same name", () => {
     const own = withOwnContracts(catalogue, { repairContracts: { "four-hour": { price: "$5000/y" } } });
     expect(own.presets.get("repair.four-hour.price").value).toBe("$5000/y");
     expect(own.presets.get("repair.four-hour.law")).toEqual(catalogue.presets.get("repair.four-hour.law"));
   });
 
-  it("is found in whatever letters it is named", () => {
+  it("is matched case-insensitively", () => {
     const { scenario } = read("architecture: single\nrepairContract: GOLD\nrepairContracts: {gold: {repair: 6h}}");
     expect(scenario.contract.name).toBe("gold");
   });
 
-  it("is refused where it is like none there is, and nothing else is said of it", () => {
+  it("is rejected if invalid, without follow-on errors", () => {
     const text = "architecture: single\nrepairContract: gold\nrepairContracts: {gold: {like: for-hour}}";
     expect(problemsOf(text)).toEqual([
       's.yaml:3:32 repairContracts.gold.like: "for-hour" is not one of four-hour, next-business-day, spare-on-shelf, cloud-replace, gold; try "four-hour"',
@@ -43,7 +43,7 @@ describe("a repair contract of one's own", () => {
     ]);
   });
 
-  it("is what a plan buys where it is the cheapest that will do", () => {
+  it("is recommended by a plan if it is the cheapest that meets the requirements", () => {
     const plan = planOf(
       "repairContracts: {gold: {like: four-hour, price: $100/y}}\nneeds: {objectives: {availability: 99.99%}}",
     );

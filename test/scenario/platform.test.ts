@@ -12,12 +12,12 @@ import { problems, scenario } from "./catalogue.js";
 
 const platforms = Object.keys(PLATFORMS) as Platform[];
 const { presets } = loadCatalogue();
-/** Beside its settings a platform says of which release their defaults are. */
+/** Returns the id of the preset that names the release from which a platform's defaults come. */
 const releaseOf = (platform: Platform) => `platforms.${platform}.release`;
 const presetsOf = (platform: Platform) =>
   [...presets.values()].filter(({ id }) => id.startsWith(`platforms.${platform}.`) && id !== releaseOf(platform));
 
-/** The presets of a platform as a block of a scenario, in the notation of their file. */
+/** Returns a platform's presets as a scenario block, in the notation of their file. */
 function written(platform: Platform): object {
   const block: Record<string, Record<string, unknown>> = {};
   for (const { id, value } of presetsOf(platform)) {
@@ -31,14 +31,14 @@ function written(platform: Platform): object {
 describe.each(platforms)("the platform %s", (platform) => {
   const protocol = protocolOf(platform);
 
-  it("has a preset for each of its settings, and where its texts quote one", () => {
+  it("has a preset for each setting, and for each one quoted in its descriptions", () => {
     expect(settingPaths(protocol.defaults).length).toBe(presetsOf(platform).length);
     expect(presets.get(releaseOf(platform))?.value).toMatch(/./);
     const texts = JSON.stringify(z.toJSONSchema(SETTINGS[platform], { io: "input" }));
     expect(quotingPresets(texts, loadCatalogue())).not.toMatch(/\{(default|platforms)/);
   });
 
-  it("answers each of its faults with its defaults, written or left out", () => {
+  it("accepts each of its faults, with defaults explicit or omitted", () => {
     for (const fault of protocol.faults) {
       const asked = { platform, fault };
       const bare = scenario(JSON.stringify({ drill: asked })).drill;
@@ -49,12 +49,12 @@ describe.each(platforms)("the platform %s", (platform) => {
   });
 });
 
-it("every preset of a platform belongs to one that exists", () => {
+it("every platform preset belongs to an existing platform", () => {
   const named = [...presets.keys()].filter((id) => id.startsWith("platforms."));
   expect(new Set(named.map((id) => id.split(".")[1]))).toEqual(new Set(platforms));
 });
 
-it("a platform is known by its other names wherever it may be named", () => {
+it("a platform's aliases are accepted wherever it can be named", () => {
   for (const { name, otherNames = [], faults } of platforms.map(platformNamed)) {
     for (const other of otherNames) {
       expect(scenario(`drill: {platform: ${other}, fault: ${faults[0]}}`).drill?.platform).toBe(name);
@@ -65,7 +65,7 @@ it("a platform is known by its other names wherever it may be named", () => {
   }
 });
 
-it("presets that do not go with the settings are named with their file", () => {
+it("presets that do not match the settings are reported with their file", () => {
   const without = new Map([...presets].filter(([id]) => id !== "platforms.etcd.election"));
   expect(() => defaultsOf("etcd", { presets: without })).toThrow(
     "models/platforms/etcd.yaml: platforms.etcd.election is missing",
@@ -77,7 +77,7 @@ it("presets that do not go with the settings are named with their file", () => {
   expect(() => defaultsOf("etcd", { presets: misspelt })).toThrow(/etcd\.yaml: platforms\.etcd\.elektion unknown key/);
 });
 
-it("a setting that is given replaces its default alone, in a block within as well", () => {
+it("a given setting overrides only its own default, also in a nested block", () => {
   const { defaults } = PLATFORMS.pacemaker;
   const changed = { ...defaults, ring: { ...defaults.ring, token: 1 } };
   expect(withDefaults(defaults, { ring: { token: 1 } })).toEqual(changed);
@@ -85,11 +85,11 @@ it("a setting that is given replaces its default alone, in a block within as wel
   expect(scenario(text).drill?.settings).toEqual(changed);
 });
 
-describe("settings that the software uses otherwise than given", () => {
+describe("settings that the software rewrites", () => {
   const patroni = "{ttl: 1s, loopWait: 1s, retryTimeout: 0s}";
   const used = { ttl: 20, loopWait: 1, retryTimeout: 3 };
 
-  it("are in force in a drill, and told", () => {
+  it("take effect in a drill, and are reported", () => {
     const { drill } = scenario(`drill: {platform: patroni, fault: kill, settings: ${patroni}}`);
     expect(drill?.settings).toMatchObject(used);
     expect(drill?.changes.map(({ name, given, used: now }) => [name, given, now])).toEqual([
@@ -98,7 +98,7 @@ describe("settings that the software uses otherwise than given", () => {
     ]);
   });
 
-  it("are in force in the years, and told", () => {
+  it("take effect in a long-run simulation, and are reported", () => {
     const { platform } = scenario(`architecture: active-passive\nplatform: {name: patroni, settings: ${patroni}}`);
     expect(platform?.settings).toMatchObject(used);
     expect(platform?.changes.map(settingChangeText)[1]).toMatch(
@@ -106,18 +106,18 @@ describe("settings that the software uses otherwise than given", () => {
     );
   });
 
-  it("a fault that passes has a length, or none", () => {
+  it("a transient fault has an optional duration", () => {
     expect(scenario("drill: {platform: patroni, fault: dcsCut, for: 14.8s}").drill?.lasts).toBe(14.8);
     expect(scenario("drill: {platform: patroni, fault: dcsCut}").drill?.lasts).toBeUndefined();
   });
 
-  it("a failure mode cannot be a fault that strikes no node", () => {
+  it("a failure mode cannot map to a fault that affects no node", () => {
     const text = "architecture: active-passive\nplatform: {name: patroni, faults: {os: dcsCut}}";
     expect(problems(text)[0]).toContain('"dcsCut" is not one of kill, stop');
   });
 });
 
-describe("a drill that cannot be", () => {
+describe("an invalid drill", () => {
   const drill = (text: string) => problems(`drill: {${text}}`);
   const cases: [text: string, says: string][] = [
     ["platform: etdc, fault: kill", 'x.yaml:1:19 drill.platform: "etdc" is not one of etcd, consul, zookeeper'],
@@ -186,13 +186,13 @@ describe("a drill that cannot be", () => {
     expect(drill(text)[0]).toContain(says);
   });
 
-  it("counts recovery from the fault alone", () => {
+  it("may count recovery only from the fault", () => {
     const text = "drill: {platform: etcd, fault: kill}\nobjectives: {rto: 5s, rtoFrom: declaration}";
     expect(problems(text)[0]).toMatch(/^x\.yaml:2:\d+ objectives\.rtoFrom: a drill counts recovery from the fault/);
   });
 });
 
-it("clients apart from their service: a fault on a platform tells them, an experiment on a cluster does not", () => {
+it("ttrClients is available for a platform drill but not for a cluster experiment", () => {
   const drill = "drill: {platform: etcd, fault: kill, thresholds: [ttrClients p95 < 3s]}";
   expect(problems(drill)).toEqual([]);
   const experiment = `architecture: active-passive
@@ -205,7 +205,7 @@ it.each([
   ["{retry: 2s, retryMost: 1s}", "clients.retry (2 s) exceeds clients.retryMost (1 s)"],
   ["{rety: 2s}", 'clients.rety: unknown key; try "retry"'],
   ["{jitter: 300%}", "clients.jitter"],
-])("settings of clients that cannot be: %s", (clients, says) => {
+])("rejects invalid client settings: %s", (clients, says) => {
   for (const block of [
     "architecture: active-passive\nplatform: {name: etcd,",
     "drill: {platform: etcd, fault: kill,",

@@ -4,7 +4,7 @@ import { problems, scenario } from "./catalogue.js";
 const text = (nodes: number, quorum: string, more = "", architecture = "active-passive") =>
   `architecture: ${architecture}\nnodes: ${nodes}\n${more}quorum: {policy: votequorum, ${quorum}}\n`;
 
-describe("options of corosync that do not go together", () => {
+describe("incompatible Corosync options", () => {
   it.each([
     ["twoNode: true", 3, "quorum.twoNode: is for two nodes with a vote each, and here are 3 votes"],
     ["twoNode: true, autoTieBreaker: lowest", 2, "quorum.twoNode: is switched off by autoTieBreaker"],
@@ -32,7 +32,7 @@ describe("options of corosync that do not go together", () => {
     expect(found[0]).toContain(message);
   });
 
-  it("every option of votequorum is refused where something else counts", () => {
+  it("every votequorum option is rejected under another policy", () => {
     const found = problems(
       "architecture: active-passive\nquorum: {twoNode: true, waitForAll: true, device: lms, lastManStanding: true}\n",
     );
@@ -40,24 +40,24 @@ describe("options of corosync that do not go together", () => {
     for (const line of found) expect(line).toContain("policy: votequorum");
   });
 
-  it("more votes than one a node keep the last man from standing", () => {
+  it("lastManStanding requires one vote per node", () => {
     const racks = "network: {racks: [{name: a, nodes: 1, votes: 2}, {name: b, nodes: 2}]}\n";
     expect(problems(text(3, "lastManStanding: true", racks)).join()).toContain("needs one vote a node");
   });
 
-  it("corosync takes so many nodes and no more", () => {
+  it("votequorum is limited to 384 nodes", () => {
     expect(problems(text(385, "waitForAll: true", "", "n+1")).join()).toContain(
       "quorum.policy: counts up to 384 nodes",
     );
     expect(problems(text(384, "waitForAll: true", "", "n+1"))).toEqual([]);
   });
 
-  it("a replicated state machine counts for itself", () => {
+  it("the quorum architecture rejects votequorum, as it needs a majority for every write", () => {
     expect(problems(text(3, "waitForAll: true", "", "quorum")).join()).toContain("need a majority for every write");
   });
 });
 
-describe("options that mean nothing where votes follow the members", () => {
+describe("options that are meaningless with dynamic quorum", () => {
   const head = "architecture: active-passive\nnodes: 3\n";
   it.each([
     [
@@ -78,22 +78,22 @@ describe("options that mean nothing where votes follow the members", () => {
   });
 });
 
-describe("a quorum as corosync counts it", () => {
+describe("a votequorum policy", () => {
   const quorumOf = (nodes: number, quorum: string) => scenario(text(nodes, quorum)).spec.quorum!;
 
-  it("names nodes from 1 and counts them from 0", () => {
+  it("converts node names, counted from 1, to indexes counted from 0", () => {
     expect(quorumOf(4, "autoTieBreaker: [node-3, node-1]").votequorum!.autoTieBreaker).toEqual([2, 0]);
     expect(quorumOf(4, "autoTieBreaker: node-2").votequorum!.autoTieBreaker).toEqual([1]);
   });
 
-  it("has the votes of its device, which fails as a witness of its kind", () => {
+  it("includes the votes of its device, which fails like a witness of its kind", () => {
     const { votequorum, witness } = quorumOf(4, "device: {algorithm: lms, kind: cloud, tieBreaker: highest}");
     expect(votequorum!.device).toEqual({ algorithm: "lms", tieBreaker: "highest" });
     expect(witness).toMatchObject({ votes: 3, life: { mean: 180 * 86400 } });
     expect(quorumOf(4, "device: ffsplit").witness!.votes).toBe(1);
   });
 
-  it("assumes corosync's own window for the last man standing, and says so", () => {
+  it("defaults to Corosync's last-man-standing window, and lists it as an assumption", () => {
     const read = scenario(text(4, "lastManStanding: true"));
     expect(read.spec.quorum!.votequorum!.window.mean).toBe(10);
     expect(read.assumptions.map(({ preset }) => preset)).toContain("quorum.lastManStandingWindow");

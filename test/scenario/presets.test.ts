@@ -17,7 +17,7 @@ describe("the shipped presets", () => {
     }
   });
 
-  test("the four repair contracts, each with law, crews and price", () => {
+  test("there are four repair contracts, each with a repair distribution and crews", () => {
     const contracts = namesUnder(catalogue, "repair");
     expect(contracts).toEqual(["four-hour", "next-business-day", "spare-on-shelf", "cloud-replace"]);
     const defaults = defaultsFrom(catalogue);
@@ -27,7 +27,7 @@ describe("the shipped presets", () => {
     }
   });
 
-  test("prices are prices, in one currency a list, between their low and their high", () => {
+  test("prices are valid, in one currency per list, and within their range", () => {
     for (const list of namesUnder(catalogue, "prices")) expect(priceListOf(catalogue, list).currency).toBe("USD");
     for (const preset of catalogue.presets.values()) {
       if (!/^prices|\.price$/.test(preset.id)) continue;
@@ -37,7 +37,8 @@ describe("the shipped presets", () => {
     }
   });
 
-  // Low and high are read only when a default is described, so a slip in one would otherwise wait for its first user.
+  // `low` and `high` are parsed only when a default is described, so a typo in one would otherwise surface only for a
+  // user.
   test.each(ids.filter((id) => !/^prices|\.price$/.test(id)))("%s works at its low and its high", (id) => {
     const { low, high } = catalogue.presets.get(id) ?? {};
     const text = `architecture: n+1
@@ -62,7 +63,7 @@ repairContract: ${id.startsWith("repair.") ? id.split(".")[1] : "four-hour"}
         id,
       ) && !id.endsWith("onlyIfNamed"),
   );
-  test.each(around)("%s is leant on, and works as it stands, at its low and at its high", (id) => {
+  test.each(around)("%s is used, and is valid at its value, its low and its high", (id) => {
     const [section, kind = ""] = id.split(".");
     const strategy = ["pilot-light", "warm-standby", "hot-standby"].includes(kind) ? kind : "hot-standby";
     const isCopied = id.startsWith("volume.drbd.");
@@ -91,9 +92,9 @@ recovery: {steps: [${STEPS.map((name) => `{name: ${name}}`).join(", ")}], tests:
   });
 });
 
-describe("presets of replication", () => {
+describe("replication presets", () => {
   test.each(ids.filter((id) => id.startsWith("replication.")))(
-    "%s works as it stands, at its low and at its high",
+    "%s is valid at its value, its low and its high",
     (id) => {
       const { value, low = value, high = value } = catalogue.presets.get(id) ?? {};
       const text = `architecture: active-passive\nnodes: 2\nreplication: {mode: ${id.split(".")[1]}}`;
@@ -103,7 +104,7 @@ describe("presets of replication", () => {
   );
 });
 
-describe("presets that are not what they should be", () => {
+describe("invalid presets", () => {
   const read = (text: string) => () => readCatalogue([{ name: "models/x.yaml", text }]);
   test.each([
     ["no source", "a: {b: {value: 1, grade: assumed}}", "models/x.yaml:1:8 a.b.source: is missing"],
@@ -135,9 +136,9 @@ describe("presets that are not what they should be", () => {
       'a.value: 5 is a number, unlike its range, "1%" to "10%"',
     ],
     ["half a range", "a: {value: 1h, low: 1min, grade: assumed, source: x}", "a.value: has a low and no high"],
-  ])("%s is refused with its place", (_, text, expected) => expect(read(text)).toThrow(expected));
+  ])("%s is rejected with its source location", (_, text, expected) => expect(read(text)).toThrow(expected));
 
-  test("a missing preset is named", () => {
+  test("the error for a missing preset names it", () => {
     expect(() => defaultsFrom(readCatalogue([])).law("takeover", "operations.takeover")).toThrow(
       'the presets lack "operations.takeover"',
     );
@@ -145,7 +146,7 @@ describe("presets that are not what they should be", () => {
   });
 });
 
-test("every preset is shown as it can be pasted into a scenario", () => {
+test("every preset is formatted so that it can be pasted into a scenario", () => {
   for (const { id, value, low, high } of catalogue.presets.values()) {
     for (const shown of [value, low, high]) {
       if (shown !== undefined) expect(readYaml(presetText(shown), id).data, id).toEqual(shown);

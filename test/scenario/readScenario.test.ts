@@ -6,10 +6,10 @@ import { catalogue, problems, scenario } from "./catalogue.js";
 
 const YEAR = 8766 * 3600;
 
-describe("a scenario of two lines", () => {
+describe("a two-line scenario", () => {
   const { spec, assumptions, ...rest } = scenario("architecture: n+1\nnodes: 6\n");
 
-  test("is complete: presets fill the rest", () => {
+  test("is completed from presets", () => {
     expect(spec.classes).toHaveLength(1);
     expect(spec.classes[0].count).toBe(6);
     expect(spec.classes[0].modes.map(({ name, needsCrew, recovery }) => [name, needsCrew, recovery])).toEqual([
@@ -24,7 +24,7 @@ describe("a scenario of two lines", () => {
     expect(rest.prices).toMatchObject({ currency: "USD", items: { server: { unit: "money", per: "node" } } });
   });
 
-  test("says what it assumed, how sure that is and what else it could be", () => {
+  test("lists each assumption with its grade and range", () => {
     expect(assumptions.find(({ what }) => what === "coverage")).toEqual({
       what: "coverage",
       value: "97.5 %",
@@ -37,14 +37,14 @@ describe("a scenario of two lines", () => {
     expect(new Set(assumptions.map(({ preset }) => preset)).size).toBe(assumptions.length);
   });
 
-  test("an assumption can be put at its low end", () => {
+  test("an assumption can be set to its low end", () => {
     const low = withPreset(catalogue, "operations.coverage", catalogue.presets.get("operations.coverage")?.low);
     const read = readScenario("architecture: n+1\nnodes: 6\n", "x.yaml", low);
     expect("scenario" in read && read.scenario.spec.takeover.coverage).toBe(0.9);
   });
 });
 
-test("what is said is not assumed: problem B of the benchmark", () => {
+test("specified values are not listed as assumptions: benchmark problem B", () => {
   const { spec, assumptions, contract } = scenario(`
     architecture: n+1
     nodes: 6
@@ -80,8 +80,8 @@ test("what is said is not assumed: problem B of the benchmark", () => {
   }
 });
 
-describe("what a person may write", () => {
-  test("a mode by name takes the preset of that name; any other word is a mode of one's own", () => {
+describe("valid input", () => {
+  test("a known failure mode uses its preset, and any other name is a custom mode", () => {
     const { spec } = scenario(`
       architecture: n+1
       nodes: 2
@@ -98,7 +98,7 @@ describe("what a person may write", () => {
     expect(operator).toMatchObject({ recovery: "in-place", needsCrew: false, repair: { mean: 3600 } });
   });
 
-  test("classes of nodes, whose counts are the nodes", () => {
+  test("the counts of node classes add up to the number of nodes", () => {
     const { spec } = scenario(`
       architecture: n+1
       nodeClasses:
@@ -112,7 +112,7 @@ describe("what a person may write", () => {
     ]);
   });
 
-  test("an architecture that knows its number of nodes need not be told, nor one whose sites or racks hold them", () => {
+  test("the node count defaults from the architecture, or from its sites or racks", () => {
     expect(scenario("architecture: active-passive").spec.nodes).toBe(2);
     const rooms = "[{name: a, inside: [{name: b, kind: rack, nodes: 3}]}, {name: c, nodes: 4}]";
     expect(scenario(`architecture: n+1\nsites: ${rooms}`).spec.nodes).toBe(7);
@@ -120,7 +120,7 @@ describe("what a person may write", () => {
     expect(scenario(`architecture: quorum\nnetwork: ${racks}`).spec.nodes).toBe(5);
   });
 
-  test("a contract brings its crews, its repair and its price", () => {
+  test("a repair contract supplies crews, repair time and price", () => {
     const { spec, contract } = scenario("architecture: n+1\nnodes: 6\nrepairContract: cloud-replace");
     expect(spec.crews).toBe(Number.POSITIVE_INFINITY);
     expect(spec.classes[0].modes[0].repair.mean).toBe(300);
@@ -168,7 +168,7 @@ describe("what a person may write", () => {
     expect(read).toMatchObject({ state: "stateless", seed: "42", warmup: YEAR });
   });
 
-  test("euros, once the list is told what a dollar is worth", () => {
+  test("converts prices to euros given an exchange rate", () => {
     const read = scenario("architecture: single\ndowntimeCost: €100/h\nprices: {like: own-hardware, exchange: €0.5}\n");
     expect(read.prices).toMatchObject({
       currency: "EUR",
@@ -177,7 +177,7 @@ describe("what a person may write", () => {
     expect(read.contract?.price.amount).toBeCloseTo(600, 9);
   });
 
-  test("expected figures, in the units figures are printed in", () => {
+  test("expected values use the units in which metrics are printed", () => {
     const read = scenario(`
       architecture: single
       expect:
@@ -197,7 +197,7 @@ describe("what a person may write", () => {
     expect(read.expect[3]).toMatchObject({ figure: "rto.verdict", equals: "met" });
   });
 
-  test("needs of a plan, which names no architecture", () => {
+  test("a plan's needs require no architecture", () => {
     const read = scenario(`
       needs:
         services: [{name: crm, kind: stateful, demand: 50/s, capacityPerNode: 100/s, count: 5}]
@@ -216,7 +216,7 @@ describe("what a person may write", () => {
     });
   });
 
-  test("flags override the file, and stand in for it", () => {
+  test("flags override the file, and work without one", () => {
     const read = scenario("architecture: n+1\nnodes: 6\nstandby: cold\n", {
       nodes: "4",
       "objectives.rto": "60s",
@@ -231,7 +231,7 @@ describe("what a person may write", () => {
   });
 });
 
-describe("what is wrong is told at its place, with a way out", () => {
+describe("errors are reported with a source location and a fix", () => {
   const n1 = "architecture: n+1\nnodes: 6\n";
   test.each([
     [
@@ -418,12 +418,12 @@ describe("what is wrong is told at its place, with a way out", () => {
     expect(said[0]).toContain(wayOut);
   });
 
-  test("after a block that is nothing without what is malformed in it", () => {
+  test("continues past a block that is unusable without its malformed part", () => {
     const said = problems("architecture: active-passive\nstack: {services: 3}\ncheckpoints: {every: 1h}\n");
     expect(said.map((line) => line.split(" ")[1])).toEqual(["stack.services:", "checkpoints:"]);
   });
 
-  test("all at once, in the order of the text", () => {
+  test("reports all errors at once, in source order", () => {
     expect(
       problems(`architecture: n+1
 nodes: 6
@@ -444,7 +444,7 @@ repairContract: nobody
     ]);
   });
 
-  test("within an experiment too, and nothing that only echoes what is malformed", () => {
+  test("reports all errors within an experiment, without follow-on errors", () => {
     const text = `architecture: active-passive
 nodes: 2
 experiment:
@@ -482,7 +482,7 @@ experiment:
     ]);
   });
 
-  test("a flag is blamed, not the file", () => {
+  test("attributes an invalid flag to the flag, not the file", () => {
     expect(problems("nodes: 3", { nodes: "0", "objectives.rto": "sixty", architecture: "n+x", seed: "[" })).toEqual([
       expect.stringContaining("--seed: flow sequence"),
       "--nodes nodes: must be at least 1, not 0",
@@ -491,7 +491,7 @@ experiment:
     ]);
   });
 
-  test("an architecture can add its own, at the place", () => {
+  test("an architecture's own errors get a source location", () => {
     const read = readScenario("architecture: n+1\nnodes: 1\n", "x.yaml", catalogue);
     const finding = { path: ["nodes"], message: "n+1 needs at least 2 nodes", suggestion: "nodes: 2" };
     expect("problemAt" in read && read.problemAt(finding)).toMatchObject({ line: 2, column: 8, path: "nodes" });
@@ -499,19 +499,19 @@ experiment:
     expect("problemAt" in flagged && flagged.problemAt(finding)).toMatchObject({ file: "--nodes" });
   });
 
-  test("twenty thousand wrong keys are a hundred problems, soon", { tags: "deep" }, () => {
+  test("20,000 unknown keys are capped at about 100 problems", { tags: "deep" }, () => {
     const text = Array.from({ length: 20_000 }, (_, i) => `k${i}: 1`).join("\n");
     expect(problems(text).length).toBeLessThanOrEqual(102);
   });
 
-  test("JSON has places too", () => {
+  test("errors in JSON have source locations too", () => {
     expect(problems('{\n  "architecture": "n+1",\n  "nodes": "six"\n}')).toEqual([
       'x.yaml:3:12 nodes: must be a number, not "six"',
     ]);
   });
 });
 
-test("a scenario mutated at random is read or refused with places, and never throws", () => {
+test("a randomly mutated scenario is parsed or rejected with source locations, and never throws", () => {
   const text = `architecture: n+1
 nodes: 6
 service: {demand: 4000/s, capacityPerNode: 1500/s, minimum: 80%}

@@ -4,7 +4,7 @@ import { scenarioJsonSchema, scenarioSchema } from "../../src/scenario/schema.js
 
 const validate = new Ajv2020({ strict: true, allowUnionTypes: true }).compile(scenarioJsonSchema());
 
-/** Documents both must accept. */
+/** Documents that both the JSON Schema and the parser must accept. */
 const good: unknown[] = [
   { architecture: "n+1", nodes: 6 },
   { architecture: "n+1", takeover: "30s", repair: { exponential: "8h" }, coverage: 0.975, standby: "warm", crews: 2 },
@@ -26,7 +26,10 @@ const good: unknown[] = [
   },
 ];
 
-/** Documents both must refuse; what only the program sees (a unit, two names for one thing) is not among them. */
+/**
+ * Documents that both must reject. Errors that only the parser can see (a unit, two names for one thing) are not
+ * included.
+ */
 const bad: unknown[] = [
   [],
   { nodes: 0 },
@@ -52,18 +55,18 @@ const bad: unknown[] = [
   { drill: { platform: "keepalived", fault: "kill", settings: { version: 4 } } },
 ];
 
-describe("the published schema and the program agree", () => {
-  test.each(good)("on %j: good", (document) => {
+describe("the published JSON Schema and the parser agree", () => {
+  test.each(good)("both accept %j", (document) => {
     expect(validate(document), JSON.stringify(validate.errors)).toBe(true);
     expect(scenarioSchema.safeParse(document).success).toBe(true);
   });
-  test.each(bad.map((document) => [document]))("on %j: bad", (document) => {
+  test.each(bad.map((document) => [document]))("both reject %j", (document) => {
     expect(validate(document)).toBe(false);
     expect(scenarioSchema.safeParse(document).success).toBe(false);
   });
 });
 
-test("it is JSON Schema 2020-12 and explains every field of a scenario to an editor", () => {
+test("the schema is JSON Schema 2020-12 and describes every scenario field", () => {
   type Field = { description?: string; $ref?: string };
   const schema = scenarioJsonSchema() as {
     $schema: string;

@@ -9,7 +9,7 @@ const said = (text: string) =>
     .problems.map(({ message }) => message)
     .join();
 
-it("what is too much is refused unparsed: an open bracket at its end is not come to", () => {
+it("oversized input is rejected before parsing, so a syntax error at its end is never reached", () => {
   expect(said(`${expectations(100_001, () => "figure: nodes, value: 1")}[`)).toContain(
     "more than 100,000 expectations",
   );
@@ -17,26 +17,26 @@ it("what is too much is refused unparsed: an open bracket at its end is not come
   expect(said(expectations(1, () => `figure: ${"x".repeat(2 ** 21)}`))).toContain("is larger than 1 MiB and 320");
 });
 
-it("a long text is parsed once, and again when it has changed", () => {
+it("a long text is parsed once, and again only if it changes", () => {
   const text = `description: ${"x".repeat(30_000)}\n`;
   expect(yamlOfScenario(text, "x.yaml")).toBe(yamlOfScenario(text, "x.yaml"));
   expect(yamlOfScenario(`${text}nodes: 3`, "x.yaml").data).toMatchObject({ nodes: 3 });
 });
 
-it("2,000 services are read, and one more is refused in JSON too", { tags: "deep" }, () => {
+it("accepts 2,000 services and rejects one more, also in JSON", { tags: "deep" }, () => {
   expect(scenario(stack(2000, SHAPES.chain)).stack!.members).toHaveLength(2000);
   const services = Object.fromEntries(times(2001, (s) => [`s${s}`, { availability: "99%" }]));
   expect(() => scenario(JSON.stringify({ stack: { services } }))).toThrow("at most 2000");
 });
 
-it("100,000 expectations are read, and each is judged", { tags: "deep" }, () => {
+it("parses and checks 100,000 expectations", { tags: "deep" }, () => {
   const read = scenario(expectations(100_000, (i) => `figure: nodes, value: ${i % 4}`));
   const checks = checkExpectations(read.expect, { nodes: 1 }, null);
   expect(checks).toHaveLength(100_000);
   expect(checks.every(({ verdict }, i) => verdict === (i % 4 === 1 ? "pass" : "miss"))).toBe(true);
 });
 
-it("all unknown figures are missed, and a hundred get advice", () => {
+it("all unknown metrics fail, and only the first 100 get a hint", () => {
   const checks = checkExpectations(
     times(300, (i) => ({ figure: `x${i}`, value: 1 })),
     { nodes: 1 },

@@ -20,7 +20,7 @@ const DOCUMENTS = readdirSync("scenarios", { recursive: true, encoding: "utf8" }
   .filter((text) => text.length < LARGEST)
   .map((text) => parse(text) as Block);
 
-/** Everything that is wrong with a scenario, what does not fit its design included. */
+/** Returns all problems of a scenario, including those that its architecture reports. */
 function problemsOf(data: unknown): readonly Problem[] {
   const read = readScenario(stringify(data), "x.yaml", CATALOGUE);
   if ("problems" in read) return read.problems;
@@ -38,7 +38,7 @@ const isBlock = (value: unknown): value is Block => typeof value === "object" &&
 const valueAt = (data: unknown, path: Path): unknown =>
   path.reduce((block: unknown, part) => (isBlock(block) ? block[part] : undefined), data);
 
-/** A copy with another value at a path, or under another key; without it where the value is undefined. */
+/** Returns a copy with a new value or key at a path, or with the path removed if the value is undefined. */
 function changed(data: unknown, path: Path, value: unknown, name = path.at(-1)!): unknown {
   if (path.length === 0) return value;
   const copy = structuredClone(data);
@@ -63,7 +63,7 @@ function pathsIn(data: unknown, above: Path = []): Path[] {
   return above.length === 0 ? below : [above, ...below];
 }
 
-/** What people type where something else belongs. */
+/** Plausible wrong values. */
 const VALUES = [
   0,
   1,
@@ -84,7 +84,7 @@ const VALUES = [
   true,
 ];
 
-/** A scenario with a fault in it: a slip in a key, a wrong value, a block that is missing or is another scenario's. */
+/** Corrupts a scenario with a typo in a key, a wrong value, a missing block or a block from another scenario. */
 function spoilt(data: Block, draw: fc.GeneratorValue): unknown {
   const pick = <T>(list: readonly T[]): T => draw(fc.constantFrom<T[]>, ...list);
   const path = pick(pathsIn(data));
@@ -105,7 +105,7 @@ function spoilt(data: Block, draw: fc.GeneratorValue): unknown {
   ])();
 }
 
-/** The scenario with the advice typed in: as the value, as the key, or as fields of the block around it or of one further out. */
+/** Yields the scenario with a suggestion applied: as the value, as the key, or as fields of any enclosing block. */
 function* typedIn(
   data: unknown,
   { path: place, suggestion }: Problem,
@@ -125,7 +125,7 @@ function* typedIn(
 }
 
 test(
-  "what a message says to try is accepted where it is typed in, and is not the same complaint again",
+  "applying a suggestion removes the error that offered it",
   { tags: "deep" },
   () => {
     let tried = 0;

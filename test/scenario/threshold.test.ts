@@ -21,11 +21,11 @@ it.each([
   ["Error-Rate ≤ 1 %", { metric: "errorRate", operator: "<=", limit: 0.01 }, "errorRate <= 1%"],
   ["data_loss<5 secs", { metric: "dataLoss", limit: 5 }, "dataLoss < 5s"],
   ["TTR(P95) < 30s", { metric: "ttr", statistic: "p95", limit: 30 }, "ttr p95 < 30s"],
-])("%j is one", (text, parts, expression) => {
+])("parses %j", (text, parts, expression) => {
   expect(parseThreshold(text)).toMatchObject({ value: { ...parts, expression } });
 });
 
-it("holds or not as it is written", () => {
+it("compares with the given operator", () => {
   const holds = (text: string, value: number) => {
     const read = parseThreshold(text);
     return "value" in read && keeps(value, read.value);
@@ -35,7 +35,7 @@ it("holds or not as it is written", () => {
   expect([holds("errorRate == 0", 0), holds("errorRate == 0", 1e-9)]).toEqual([true, false]);
 });
 
-it("its expression says the limit to the last digit", () => {
+it("the expression preserves the limit at full precision", () => {
   fc.assert(
     fc.property(fc.double({ min: 1e-6, max: 1e6, noNaN: true }), (limit) => {
       const { expression } = rtoThreshold(limit);
@@ -59,7 +59,7 @@ it.each([
   ["ttr p95 < 30", '"30" has no unit'],
   ["ttr p95 < -30s", "is negative"],
   ["ttr p95 < 30s and so on", "is not a duration"],
-])("%j is none", (text, why) => {
+])("rejects %j", (text, why) => {
   const read = parseThreshold(text);
   expect("message" in read && read.message).toContain(why);
 });

@@ -16,7 +16,7 @@ import { OF_ANY_KIND, randomCluster, WITHOUT_MEMORY } from "./randomClusters.js"
 const CLUSTERS = 20;
 const PLATFORMS = ["kubernetes", "vsphere", "patroni", "aws-alb", "pacemaker", "etcd", "sentinel"];
 const FIGURES = ["unavailability", "outagesPerYear", "degraded"] as const;
-/** One interval in 100 000 misses: with other seeds, one run of these tests in a thousand would fail by chance. */
+/** One interval in 100,000 misses, so with other seeds one run of these tests in a thousand would fail by chance. */
 const ASK = {
   ...DEFAULT_ASK,
   level: 0.99999,
@@ -34,27 +34,33 @@ interface Cluster {
 
 const simulated = ({ scenario, design }: Cluster): Answer => answer(scenario, design, { ...ASK, method: "crude" });
 
-/** null: its chain is too large, or not its own. */
+/** Returns null if the chain is too large or needs approximations. */
 const solved = ({ scenario, design }: Cluster): Answer | null =>
   isSolvable(design.model, scenario.seed, ASK)
     ? answer({ ...scenario, horizon: 1 }, design, { ...ASK, method: "exact" })
     : null;
 
-/** Also where outages are so frequent that users get an ordinary simulation; null: it is refused, or has other doubts. */
+/**
+ * Runs even where outages are so frequent that users would get plain Monte Carlo. Returns null if the run is refused or
+ * has other diagnostics.
+ */
 function accelerated({ scenario, design }: Cluster): Answer | null {
   const sample = new AcceleratedRun(design.model, observationOf(scenario), "others").until(ASK);
   if ("refused" in sample || sample.doubts.some((doubt) => !doubt.startsWith("outages are frequent"))) return null;
   return acceleratedFigures(design.model, sample, scenario.horizon, ASK.level);
 }
 
-/** How far two estimates are apart, as a share of what their errors allow; of what was never seen only the bound is known. */
+/**
+ * Returns the distance between two estimates as a fraction of their combined margin. An unobserved estimate contributes
+ * only its bound.
+ */
 function apart(one: Estimate, other: Estimate): number {
   const [less, more] = (one.mean ?? 0) < (other.mean ?? 0) ? [one, other] : [other, one];
   const [low, high] = [less.mean ?? 0, more.mean ?? 0];
   return high === low ? 0 : (high - low) / Math.hypot(less.high - low, high - more.low);
 }
 
-/** Holds a way of answering against the ordinary simulation, by the first of these clusters that it has an answer for. */
+/** Compares a solver with plain Monte Carlo on the first generated clusters that it can solve. */
 function expectSimulated(clusters: Arbitrary<string>, way: (of: Cluster) => Answer | null): void {
   let compared = 0;
   for (const text of fc.sample(clusters, { seed: 7, numRuns: 10 * CLUSTERS })) {
@@ -72,12 +78,12 @@ function expectSimulated(clusters: Arbitrary<string>, way: (of: Cluster) => Answ
   expect(compared).toBe(CLUSTERS);
 }
 
-describe("small clusters with a little of everything", () => {
-  it("do by chance what they do when they are solved", () => {
+describe("small random clusters with assorted features", () => {
+  it("give the same results by simulation as by the exact solver", () => {
     expectSimulated(randomCluster(WITHOUT_MEMORY, 2), solved);
   });
 
-  it("do the same where rare failures are drawn more often", () => {
+  it("give the same results by rare-event simulation as by plain Monte Carlo", () => {
     expectSimulated(randomCluster(OF_ANY_KIND, 3, PLATFORMS), accelerated);
   });
 });

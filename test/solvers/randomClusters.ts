@@ -1,10 +1,10 @@
 import fc, { type Arbitrary } from "fast-check";
 import { problems } from "../scenario/catalogue.js";
 
-/** Part of a scenario, as it is written: JSON is YAML as well. */
+/** A raw section of a scenario. It is written as JSON, which is valid YAML. */
 type Written = Record<string, unknown>;
 
-/** Laws whose means lie between so many hours, spread evenly over the orders of magnitude. */
+/** Generates distributions with means between two values in hours, log-uniformly. */
 type Between = (low: number, high: number) => Arbitrary<unknown>;
 
 const hours = (low: number, high: number): Arbitrary<string> =>
@@ -20,18 +20,18 @@ const skewed: Between = (low, high) =>
     hours(low, high).map((mean) => ({ lognormal: { mean, sigma: 0.8 } })),
   );
 
-/** Which laws things follow: lives, and all else. */
+/** The distributions to generate for lifetimes and for all other durations. */
 interface Laws {
   readonly life: Between;
   readonly time: Between;
 }
 
-/** Laws that a Markov chain has as they are. */
+/** Distributions that a Markov chain represents exactly. */
 export const WITHOUT_MEMORY: Laws = { life: exponential, time: exponential };
 
 const fixed: Between = (low, high) => hours(low, high).map((mean) => ({ deterministic: mean }));
 
-/** Laws of any kind. */
+/** Distributions of any kind. */
 export const OF_ANY_KIND: Laws = {
   life: (low, high) => fc.oneof(exponential(low, high), skewed(low, high), fixed(low, high)),
   time: (low, high) => fc.oneof(exponential(low, high), skewed(low, high), hours(low, high)),
@@ -60,7 +60,7 @@ const DESIGNS = [
   { architecture: "training", nodes: 3, service: { spares: 1 } },
 ] as const;
 
-/** What is said of an architecture whatever else is, so that its laws are drawn too. */
+/** The sections that each architecture always gets, so that their distributions are random too. */
 const SAID: Readonly<Record<string, readonly string[]>> = {
   "multi-site": ["sites"],
   "pilot-light": ["sites", "recovery"],
@@ -70,7 +70,7 @@ const SAID: Readonly<Record<string, readonly string[]>> = {
   training: ["checkpoints"],
 };
 
-/** One way in which nodes fail. */
+/** Generates one failure mode of a node. */
 function mode({ life, time }: Laws): Arbitrary<Written> {
   const restarts = fc.record({ restart: time(0.01, 0.1), tries: fc.constant(2), helps: fc.constantFrom("0%", "60%") });
   const parts = fc.record({ count: fc.constant(2), swap: time(2, 50), nodeDown: seldom(time(0.1, 2)) });
@@ -85,10 +85,13 @@ function mode({ life, time }: Laws): Arbitrary<Written> {
   }).filter((one) => !(one.parts && isFixed(one.life)));
 }
 
-/** Of two parts of a fixed life that were once renewed together neither fails alone again, which takes decades to come about. */
+/**
+ * Two parts with a fixed lifetime that were once renewed together never fail separately again, and reaching that state
+ * takes decades.
+ */
 const isFixed = (law: unknown): boolean => typeof law === "object" && law !== null && "deterministic" in law;
 
-/** What may be said beside nodes that fail, each by itself. */
+/** The optional sections that can be added to a cluster independently of each other. */
 const features = ({ life, time }: Laws): Record<string, Arbitrary<unknown>> => ({
   standby: someOf({
     factor: fc.constantFrom("0%", "50%", "100%"),
@@ -179,7 +182,7 @@ const features = ({ life, time }: Laws): Record<string, Arbitrary<unknown>> => (
   }),
 });
 
-/** What only some architectures have, and always. */
+/** The sections that only some architectures have, and always need. */
 const ownSections = ({ time }: Laws): Record<string, Arbitrary<unknown>> => ({
   recovery: someOf({
     detect: time(0.01, 0.3),
@@ -203,7 +206,7 @@ const ownSections = ({ time }: Laws): Record<string, Arbitrary<unknown>> => ({
   checkpoints: someOf({ every: fc.constant("1h"), takes: fc.constant("1min"), restart: time(0.02, 0.5) }),
 });
 
-/** Text of a small cluster with so many further sections, drawn from those that make sense in it. */
+/** Generates the YAML of a small cluster with the given number of extra sections, chosen among those valid for it. */
 export function randomCluster(laws: Laws, sections: number, platforms: readonly string[] = []): Arbitrary<string> {
   const all = features(laws);
   const names = Object.keys(all);
@@ -245,7 +248,7 @@ const textOf = (written: Written): string =>
     .map(([key, value]) => `${key}: ${JSON.stringify(value)}\n`)
     .join("");
 
-/** Two sites that fail alike, with the nodes divided between them. */
+/** Returns two sites with identical failures, with the nodes divided between them. */
 function halves(nodes: number, site: Written): Written[] {
   const first = Math.ceil(nodes / 2);
   return [

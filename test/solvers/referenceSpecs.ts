@@ -12,7 +12,7 @@ export type Parameters = Readonly<Record<string, number>>;
 const HOUR = 3600;
 const atRate = (perHour: number) => exponential({ mean: perHour > 0 ? HOUR / perHour : Number.POSITIVE_INFINITY });
 
-/** The plant that a case of the reference models (kofn, nplus1, slots, dr2site, mttdl) means. */
+/** Builds the cluster configuration for a case of the reference models (kofn, nplus1, slots, dr2site, mttdl). */
 export function referencePlant(model: string, p: Parameters): Plant {
   if (model === "kofn") return kOfN(p);
   if (model === "dr2site") return twoSites(p);
@@ -42,7 +42,7 @@ function kOfN(p: Parameters): Plant {
   };
 }
 
-/** Disks in front of which a server stands that never fails. */
+/** Disks behind a server that never fails. */
 function disks(p: Parameters): Plant {
   const storage: StorageSpec = {
     kind: "raid",
@@ -57,7 +57,7 @@ function disks(p: Parameters): Plant {
   return { ...plant(1, 1, {}), storage };
 }
 
-/** Each site is lost with all that is in it and stands anew; the second one takes over when it is told to. */
+/** Each site is destroyed with everything in it and rebuilt. The second takes over once a disaster is declared. */
 function twoSites(p: Parameters): Plant {
   const site = (name: string, first: number, end: number, disasters: number): DomainSpec => ({
     name,
@@ -92,7 +92,7 @@ function twoSites(p: Parameters): Plant {
 
 const surely = (law: Law): TakeoverSpec => ({ law, coverage: 1, manual: immediate(), waitsForPerson: true });
 
-/** What the three reference models say about a plant, and what they leave at its default. */
+/** The settings that the reference models specify; the rest keep their defaults. */
 interface Said {
   readonly lam?: number;
   readonly mu?: number;

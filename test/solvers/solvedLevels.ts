@@ -4,7 +4,7 @@ import { longRunMean, steadyState } from "../../src/solvers/markov/steadyState/s
 import { designOf } from "../../src/study/answer.js";
 import { scenario } from "../scenario/catalogue.js";
 
-/** Long-run means of all levels and causes of a scenario, solved. */
+/** Solves a scenario and returns the steady-state mean of every reward and cause. */
 export function solvedLevels(text: string): Record<string, number> {
   const found = designOf(scenario(text));
   if ("complaints" in found) throw new Error(JSON.stringify(found.complaints));

@@ -2,7 +2,7 @@ import type { Chain, Transitions } from "../../src/solvers/markov/stateSpace/cha
 
 export type Edge = readonly [from: number, to: number, rate: number];
 
-/** A chain of so many states from a list of its transitions. */
+/** Builds a rate matrix from a number of states and a list of transitions. */
 export function transitions(states: number, edges: readonly Edge[]): Transitions {
   const sorted = edges.toSorted((a, b) => a[0] - b[0]);
   const firstEdge = new Int32Array(states + 1);
@@ -16,7 +16,7 @@ export function transitions(states: number, edges: readonly Edge[]): Transitions
   };
 }
 
-/** The same, of which some states are down. */
+/** Builds a Markov chain from a rate matrix and a predicate for its down states. */
 export function chainOf(moves: Transitions, isDown: (state: number) => boolean): Chain {
   return {
     ...moves,

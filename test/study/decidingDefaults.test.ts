@@ -14,7 +14,7 @@ const ZONES = "sites: [{name: a, kind: zone, nodes: 1}, {name: b, kind: zone, no
 const glance = (text: string): Result => simulate(text, {}, { method: "crude", replications: 2, mttfEvents: 100 });
 const assumed = (text: string): string[] => glance(text).assumptions.map(({ what }) => what);
 
-describe("a default that decides a result is listed with it", () => {
+describe("a default that affects a result is listed among its assumptions", () => {
   it.each([
     ["takeoverFailed", PAIR, `${PAIR}takeoverFailed: goes back`],
     ["survivorsFailWhileDown", PAIR, `${PAIR}survivorsFailWhileDown: true`],

@@ -29,14 +29,14 @@ const BUSY = "{flat: $1/min, busy: {costs: $38/min, hours: 8, days: 5}}";
 const isIn = (hours: number, days: number) => (hour: number) => hour % 24 < hours && hour % WEEK < 24 * days;
 
 /**
- * The yearly cost by renewal-reward, with an outage from each quarter of an hour of the week.
- * @param price dollars an hour, by the hours since Monday morning and since the outage began.
+ * Computes the yearly cost by renewal-reward, with an outage starting in each quarter hour of the week.
+ * @param price dollars per hour, given the hours since Monday morning and since the outage began.
  */
 function integrate(price: (hour: number, elapsed: number) => number): number {
   const STEP = 0.25;
   let [cost, down] = [0, 0];
   for (let start = STEP / 2; start < WEEK; start += STEP) {
-    // Half steps, as an outage starts in the middle of a step.
+    // Use half steps, because an outage starts in the middle of a step.
     for (let hour = start + STEP / 4, worked = 0; worked < 1; hour += STEP / 2) {
       if (isIn(8, 5)(hour)) worked += STEP / 2;
       cost += (price(hour, hour - start) * STEP) / 2;
@@ -63,18 +63,18 @@ describe("where repairs wait for working hours", () => {
     expectWithin(simulate(office(cost), {}, ASK).cost.outage!, integrate(price)),
   );
 
-  it("a solution prices the hour that each repair takes at the busy price", () => {
+  it("the exact solver prices each repair's working hour at the busy rate", () => {
     const { cost, downtimePerYear, outagesPerYear } = solve(office(BUSY));
-    // The hundredth of a second by which crews go home later makes the difference.
+    // The small difference comes from crews going home a hundredth of a second later.
     const expected = downtimePerYear.mean! / 60 + outagesPerYear.mean! * 60 * 38;
     expect(cost.outage!.mean! / expected).toBeCloseTo(1, 3);
   });
 
-  it("a comparison does the same, and a bad year is one of the same prices", () => {
+  it("a comparison uses hourly prices too, including for the cost of a bad year", () => {
     const { results } = compare([office(BUSY), office(BUSY).replace("Contract: office", "Contract: oncall")], {}, ASK);
     const { outage, total95, infrastructure } = results[0]!.cost;
     expectWithin(outage!, integrate(busyPrice(8, 5)));
-    // Of about eight outages a year, one year in twenty has thirteen or more.
+    // With about eight outages a year, one year in twenty has thirteen or more.
     expect((total95!.mean! - infrastructure) / outage!.mean!).toBeGreaterThan(1.4);
     expect((total95!.mean! - infrastructure) / outage!.mean!).toBeLessThan(1.9);
   });
@@ -88,8 +88,8 @@ describe("where repairs wait for working hours", () => {
     expectRunToAgree(advice);
   });
 
-  it("nor for an availability that only counts in service hours", () => {
-    // 7.9 h of 2087 service hours are down: 99.62%. Of all hours 98.5% are up.
+  it("a plan does not buy on-call repairs for an availability that counts only in service hours", () => {
+    // 7.9 h of 2087 service hours are down, giving 99.62%. Over all hours it is 98.5%.
     const objectives = 'objectives: {availability: 99.5%, hours: "08:00-16:00", days: 5}';
     expect(findAdvice(`${SERVER}needs: {${objectives}, ${CONSTRAINTS}}`)!.repairContract).toBe("office");
   });
@@ -119,7 +119,7 @@ downtimeCost: ${cost}`;
     expect(solve(pair(cost)).cost.outage!.mean! / expected).toBeCloseTo(1, 6);
   });
 
-  it("maintenance in quiet hours has their price", () => {
+  it("maintenance in quiet hours is priced at their rate", () => {
     const patched = (quiet: boolean) =>
       solve(`architecture: single
 node: {failures: {hardware: {life: 100000y, repair: 1s}}}

@@ -32,8 +32,8 @@ const [asked, good, bad] = ["10h", "2h", "50h"].map((mean) => server(`{exponenti
   ReturnType<typeof server>,
 ];
 
-describe("what the presets do not know", () => {
-  it("is the figure found, times what it falls and rises by from end to end: r/(1000 h + r) of one server", () => {
+describe("input uncertainty", () => {
+  it("scales the reported unavailability by the factors at both extremes: r/(1000 h + r) for one server", () => {
     const found = 0.0098;
     const range = rangeOf([asked, good, bad], found)!;
     const factor = (repair: number) => repair / (1000 + repair) / (10 / 1010);
@@ -41,7 +41,7 @@ describe("what the presets do not know", () => {
     expect(range.high).toBeCloseTo(found * factor(50), 9);
   });
 
-  it("lies around the figure where the chain is too large to be solved, and never above one", () => {
+  it("brackets the reported value if the chain is too large to solve, and never exceeds one", () => {
     const many = ["{exponential: {mean: 10h}}", "{exponential: {mean: 2h}}", "{lognormal: {mean: 500h, sigma: 1}}"];
     const range = rangeOf(
       many.map((repair) => server(repair, 30)),
@@ -51,12 +51,12 @@ describe("what the presets do not know", () => {
     expect(range.high).toBe(1);
   });
 
-  it("is nothing where the ends are the same, or nothing was seen", () => {
+  it("is null if both extremes are equal or no outage was observed", () => {
     expect(rangeOf([asked, asked, asked], 0.01)).toBeNull();
     expect(rangeOf([asked, good, bad], null)).toBeNull();
   });
 
-  it("ranks the defaults by what the downtime becomes with each alone at its worst, and leaves out those that hardly matter", () => {
+  it("ranks defaults by the downtime with each alone at its worst, and omits negligible ones", () => {
     const worse = [
       ["a", "{exponential: {mean: 20h}}"],
       ["b", "{exponential: {mean: 50h}}"],
@@ -67,8 +67,8 @@ describe("what the presets do not know", () => {
     expect(defaultsThatMatter[0]!.factor).toBeCloseTo(50 / 1050 / (10 / 1010), 9);
   });
 
-  it("draws rare outages more often, as the answer did: twice as many faults make two at once four times as frequent", () => {
-    // Eight nodes that fail in six ways have more states than are solved.
+  it("uses rare-event simulation if the result did: doubling the fault rate quadruples double faults", () => {
+    // Eight nodes with six failure modes have too many states to solve.
     const modes = (life: number) =>
       ["a", "b", "c", "d", "e", "f"].map((name) => `${name}: {life: ${life}h, repair: {exponential: 1h}}`).join(", ");
     const seven = (life: number) =>
@@ -76,17 +76,17 @@ describe("what the presets do not know", () => {
         `architecture: active-active\nnodes: 8\nservice: {need: 7}\ncrews: unlimited\nnode: {failures: {${modes(life)}}}\ndetection: immediate\ntakeover: immediate\ncoverage: 100%\n`,
       );
     const ends = { good: seven(4e6), bad: seven(1e6) };
-    // Two of eight that are each down for 1 h of 2e6/6 h.
+    // Two of eight nodes are down, each for 1 h in 2e6/6 h.
     const two = 28 * (6 / 2e6) ** 2;
     const found = answered(two, "accelerated");
     const { inputUncertainty: range } = inputUncertainty({ asked: seven(2e6), ends, worse: [] }, found, DEFAULT_ASK);
-    // Of some two thousand excursions each, of which nearly all are pushed into an outage.
+    // Each estimate uses about two thousand excursions, nearly all biased into an outage.
     expect(Math.abs(Math.log(range!.low / (two / 4)))).toBeLessThan(0.3);
     expect(Math.abs(Math.log(range!.high / (4 * two)))).toBeLessThan(0.3);
   });
 });
 
-it("a quorum does not lean on its members failing unseen, which hear one another; spares do", () => {
+it("lists the default for latent standby failures for spares, but not for quorum members, which monitor each other", () => {
   const leansOn = (architecture: string) => {
     const { scenario: read, design } = contender(`architecture: ${architecture}\nnodes: 5\n`);
     return assumptionsOf(read, design).map(({ what }) => what);

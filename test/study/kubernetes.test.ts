@@ -22,14 +22,17 @@ node: {failures: {hardware: {}}}
 platform: {name: kubernetes, settings: {workload: ${workload}}}
 ${more}`;
 
-/** Lease and grace 40 to 50 s, a look within 5 s, 300 s of toleration, 5 to 30 s until the pod is ready. */
+/**
+ * The lease and grace period take 40 to 50 s, the next check up to 5 s, the toleration 300 s, and pod startup 5 to 30
+ * s.
+ */
 const LEAST = 40 + 300 + 5;
 const MOST = 50 + 5 + 300 + 30;
 
-describe("gotcha 1, the way of a pod whose node is lost, from presets alone:", () => {
+describe("gotcha 1: recovery of a pod whose node is lost, from presets alone:", () => {
   it.each([
     ["deployment", 0],
-    // From the deletion of its pod on, here as soon as anybody would have evicted it.
+    // The detach time counts from the pod's deletion, which here happens at the usual eviction time.
     ["volume, freedBy: podDeleted, freedAfter: 300s", 360],
   ])("%s", (workload, detach) => {
     const { outageDuration: lasts } = simulated(pod(workload));
@@ -39,13 +42,13 @@ describe("gotcha 1, the way of a pod whose node is lost, from presets alone:", (
   });
 
   it.each(["statefulset", "volume"])(
-    "%s: it never moves by itself, only when its node is back or a person says that it is gone",
+    "%s: the pod moves only when its node returns or an operator declares it gone",
     (workload) => {
       const untilBack = simulated(pod(workload, "manualRecovery: 1000h\nrepair: 5h\ntakeover: 20s\n"));
       expect(untilBack.outageDuration!.p50.mean).toBeCloseTo(5 * 3600 + 47.5 + 20, -1);
       const untilTold = simulated(pod(workload, "manualRecovery: 1h\nrepair: 5h\ntakeover: 20s\n"));
       expect(untilTold.outageDuration!.p50.mean).toBeCloseTo(3600 + 47.5 + 20, -1);
-      // Other nodes stand by meanwhile: a person is waited for, and no capacity, but where a second node is lost too.
+      // Other nodes are on standby, so the wait is for the operator, and for capacity only if a second node is lost.
       const { downtimeByPhase: phases, downtimePerYear: down } = untilTold;
       expect(phases.manualRecovery!.mean! / down.mean!).toBeCloseTo(3600 / (3600 + 47.5 + 20), 2);
     },
@@ -72,7 +75,7 @@ describe("evictions that stop when half of four nodes are lost", () => {
 });
 
 describe("nodes that are lost together", () => {
-  // Ten pods on ten nodes and room for them elsewhere; some nodes lose their power at once. No node fails by itself.
+  // Ten pods on ten nodes, with room for them elsewhere. Some nodes lose power at once; none fails by itself.
   const lost = "life: {exponential: 1000h}, repair: 100h, detection: immediate, restart: immediate";
   const cluster = (sites: string) => `architecture: orchestrated
 nodes: 14
@@ -91,14 +94,15 @@ warmup: 0h`;
         {name: r, kind: rack, nodes: 3, ${lost}}, {name: s, kind: rack, nodes: 11, fails: false}]}`,
       20,
     ],
-    // That is no fault of the network, as where most of them are: it does not go on more slowly.
+    // Losing a whole zone is not treated as a network fault, as losing most of its nodes is, so evictions do not slow
+    // down.
     [
       "a whole zone of four",
       `{name: y, kind: zone, nodes: 4, ${lost}}, {name: z, kind: zone, nodes: 10, fails: false}`,
       30,
     ],
   ])(
-    "are let go one every 10 s, %s: with a pod each, the last is served again so much after the first",
+    "are evicted one every 10 s, %s: with one pod each, the last recovers that much after the first",
     (_, sites, after) => {
       const text = cluster(sites);
       const { spec } = scenario(text);
@@ -115,8 +119,8 @@ warmup: 0h`;
   );
 });
 
-describe("pods stay with a lost node for 300 s", () => {
-  // Declared after 40 to 55 s, and a start takes 10 to 30 s.
+describe("pods stay on a lost node for 300 s", () => {
+  // Detection takes 40 to 55 s, and startup 10 to 30 s.
   const cluster = (more: string) => `architecture: orchestrated
 nodes: 3
 coverage: 100%
@@ -132,12 +136,12 @@ ${more}`;
     expect(lasts!.p95.high).toBeLessThanOrEqual(most);
   };
 
-  it("and start there again when it is back before", () => {
+  it("and restart there if it returns sooner", () => {
     const reboot = "node: {failures: {os: {life: {exponential: 5000h}, repair: 2min, crew: false}}}";
     within(simulated(cluster(`pods: {count: 1, perNode: 4, need: 1}\n${reboot}`)), 40 + 120 + 10, 55 + 120 + 30);
   });
 
-  it("whether there is room elsewhere or a new node has to come, which is launched for pods that have none", () => {
+  it("whether there is room elsewhere or a new node must be launched for pending pods", () => {
     const failing =
       "node: {failures: {hardware: {life: {exponential: 100000h}}}}\nautoscaling: {launch: 3min, capacityError: 0%}";
     const pods = (perNode: number) => simulated(cluster(`pods: {count: 6, perNode: ${perNode}, need: 6}\n${failing}`));
@@ -145,22 +149,22 @@ ${more}`;
     within(pods(2), 40 + 300 + 180 + 10, 55 + 300 + 180 + 30);
   });
 
-  it("from when a node is ready again on, after all were lost: the first one back does not get every pod at once", () => {
+  it("counted from when a node is ready again after all were lost, so the first one back does not get every pod at once", () => {
     const shock = "commonCause: {every: {exponential: 5000h}, repair: 2h}\ncrews: 1";
-    // Hardly ever twice, so that there is a pod on each node.
+    // The horizon is short enough that it hardly ever happens twice, so each node has one pod.
     const lost = (need: number) =>
       simulated(
         cluster(`pods: {count: 3, perNode: 4, need: ${need}}\n${never}\n${shock}`).replace("100y", "200h"),
         6000,
       );
-    // One crew mends one node after the other. The pod of the first starts with it.
+    // One crew repairs the nodes in turn. The first node's pod starts with it.
     within(lost(1), 40 + 7200 + 10, 55 + 7200 + 30);
-    // Those of the others are let go 300 s later, and 10 s after one another.
+    // The other nodes' pods are evicted 300 s later, 10 s apart.
     within(lost(3), 40 + 7200 + 310 + 10, 55 + 7200 + 310 + 30);
   });
 });
 
-it("a cluster that may be divided waits as long before it takes over", () => {
+it("a cluster that can be partitioned waits just as long before failing over", () => {
   const divided = "network: {}\nquorum: {}";
   const { outageDuration: lasts } = simulated(pod("deployment", divided));
   expect(lasts!.p5.mean).toBeGreaterThan(LEAST);

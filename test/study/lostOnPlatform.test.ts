@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { Result } from "../../src/results/result.js";
 import { evaluateLongRun } from "../scenario/answered.js";
 
-/** Three nodes that never fail by themselves, and one thing that runs on one of them. */
+/** Three nodes that never fail by themselves, with one pod running on one of them. */
 const NODES = `architecture: orchestrated
 nodes: 3
 pods: {count: 1, perNode: 4, need: 1}
@@ -17,7 +17,7 @@ warmup: 0h
 `;
 const zone = (name: string) => `{name: ${name}, kind: zone, nodes: 1, life: {exponential: 1000h}, repair: 10h}`;
 
-/** Whatever takes a node so that it is silent from then on. */
+/** Causes that take a node down silently. */
 const CAUSES = {
   "its zone": `sites: [${["a", "b", "c"].map(zone).join(", ")}]`,
   "a common cause": "commonCause: {every: {exponential: 10h}, perNode: 1%, repair: 10h}",
@@ -30,45 +30,45 @@ function answered(text: string, method: "crude" | "exact" = "crude"): Result {
   return evaluateLongRun(text, { method, replications: 60, level: 0.999 });
 }
 
-/** The laws of an outage are symmetric here, so that half of all last longer than their mean. */
+/** Outage durations are symmetric here, so their median equals their mean. */
 function expectHalfWithin({ outageDuration: lasts }: Result, seconds: number): void {
   expect(lasts!.count).toBeGreaterThan(300);
   expect(lasts!.p50.low).toBeLessThanOrEqual(seconds);
   expect(lasts!.p50.high).toBeGreaterThanOrEqual(seconds);
 }
 
-describe.each(Object.entries(CAUSES))("a node that is lost with %s", (_, cause) => {
+describe.each(Object.entries(CAUSES))("a node that is lost through %s", (_, cause) => {
   it.each([
-    // Lease and grace U(40, 50), a look U(0, 5), the toleration, a start U(10, 30).
+    // Lease and grace period U(40, 50), next check U(0, 5), the toleration, startup U(10, 30).
     [KUBERNETES, 45 + 2.5 + 300 + 20],
     // A heartbeat U(0, 1), 17 s of silence, placement U(2, 10), boot U(60, 300).
     ["{name: vsphere}", 0.5 + 17 + 6 + 180],
-    // Nobody but a person lets go the pod of a StatefulSet; a start U(5, 30).
+    // Only an operator can evict the pod of a StatefulSet; startup is U(5, 30).
     ["{name: kubernetes, settings: {workload: statefulset}}", 45 + 2.5 + 3600 + 17.5],
-  ])("is met by the platform as any lost host: %s", { tags: "deep" }, (platform, mean) => {
+  ])("is handled by the platform like any lost host: %s", { tags: "deep" }, (platform, mean) => {
     expectHalfWithin(answered(`${NODES}${cause}\nplatform: ${platform}`), mean);
   });
 });
 
-it("what somebody has to notice is not found by the platform: half of the packets of a wonky rack arrive", {
+it("the platform does not detect a fault that needs a person to notice it, such as a rack that drops half its packets", {
   tags: "deep",
 }, () => {
   const cause = "disruptions: [{kind: wonky-rack, every: {exponential: 10h}, perNode: 1%, found: 30min, mended: 10h}]";
   expectHalfWithin(answered(`${NODES}${cause}\nplatform: ${KUBERNETES}`), 1800 + 20);
 });
 
-it("planned work moves what a node holds as the platform does it", { tags: "deep" }, () => {
+it("planned work moves a node's workload the way the platform does", { tags: "deep" }, () => {
   const work = "maintenance: [{kind: patching, every: 30d, takes: 10min}]";
   const { outageDuration: lasts, ...moved } = answered(`${NODES}${work}\nplatform: ${KUBERNETES}`);
   expectHalfWithin({ ...moved, outageDuration: lasts }, 20);
   expect(lasts!.max).toBeLessThanOrEqual(30);
-  // Redis Cluster knows no stop.
+  // Redis Cluster has no graceful stop.
   expect(answered(`${NODES}${work}\nplatform: {name: redis-cluster}`).outageDuration!.max).toBe(1);
-  // vSphere moves machines while they run.
+  // vSphere migrates machines live.
   expect(answered(`${NODES}${work}\nplatform: {name: vsphere}`).outageDuration).toBeNull();
 });
 
-it("an Auto Scaling group launches new nodes as autoscaling: says, whatever they failed of", () => {
+it("an Auto Scaling group launches new nodes as autoscaling: specifies, whatever the failure mode", () => {
   const text = (mode: string) => `architecture: active-active
 nodes: 2
 coverage: 100%
@@ -76,7 +76,8 @@ takeover: immediate
 node: {failures: {${mode}: {life: {exponential: 1000h}}}}
 platform: {name: aws-alb}
 autoscaling: {launch: 2h, capacityError: 50%, retry: 10h}`;
-  // Half of the launches are refused, and then one every 10 h until one is not: 2 h + ½ · 10 h / ½, after 30 to 60 s and 5 s of checks.
+  // Half of the launches are refused and then retried every 10 h: 2 h + ½ · 10 h / ½, after 30 to 60 s and 5 s of
+  // checks.
   const gone = 2 + 10 + 50 / 3600;
   for (const mode of ["hardware", "application"]) {
     const { mean } = answered(text(mode), "exact").figures.nodesUp!;
@@ -84,7 +85,7 @@ autoscaling: {launch: 2h, capacityError: 50%, retry: 10h}`;
   }
 });
 
-it("the exact reading has the same", () => {
+it("the exact solver agrees with the simulation on zone losses", () => {
   const pair = "architecture: active-passive\nnodes: 2\ncoverage: 100%\nnode: {failures: {hardware: {}}}";
   const text = `${pair}\nsites: [${["a", "b"].map(zone).join(", ")}]\nplatform: {name: patroni}`;
   const exact = answered(text, "exact").downtimeByPhase;

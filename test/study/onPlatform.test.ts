@@ -27,7 +27,7 @@ function simulated(text: string): Result {
 
 const modeOf = ({ spec }: Scenario, name: string) => spec.classes[0]!.modes.find((mode) => mode.name === name)!;
 
-describe("years on a platform", () => {
+describe("long-run simulation on a platform", () => {
   const faults: [Platform, FaultKind][] = [
     ["etcd", "kill"],
     ["sentinel", "hostLoss"],
@@ -37,7 +37,7 @@ describe("years on a platform", () => {
   ];
   const ends = faults.flatMap((one) => [[...one, "clients"] as const, [...one, "server"] as const]);
   it.each(ends)(
-    "%s: outages last as long as its protocol takes after %s until the %s are back, both times together",
+    "%s: detection and outage times match its protocol after %s until the %s are back",
     { tags: "deep" },
     (platform, fault, end) => {
       const text = `architecture: active-passive\ncoverage: 100%\nhorizon: 10y\n${ONE_MODE}
@@ -46,8 +46,8 @@ platform: {name: ${platform}, faults: {application: ${fault}}}\nobjectives: {rto
       const played = platformIncidents(platform, fault, {}, 20_000);
       const times = (of: "detected" | "restored" | "reached") => played.map((one) => one[of]).sort((a, b) => a - b);
       const [ttd, ttr] = [times("detected"), times(end === "clients" ? "reached" : "restored")];
-      // A client that tries at times of its own makes up for a detection that was sooner; within a class of incidents the two
-      // are taken to be independent, so that their sum is blurred by the width of a class.
+      // A client that retries on its own schedule offsets an earlier detection. Within a class of incidents the two are
+      // treated as independent, so their sum is blurred by the width of a class.
       const edges = Array.from({ length: 17 }, (_, i) => ttd[Math.min(ttd.length - 1, (i * ttd.length) / 16)]!);
       const width = Math.max(...edges.slice(1).map((edge, i) => edge - edges[i]!));
       for (const [q, name] of [
@@ -55,7 +55,7 @@ platform: {name: ${platform}, faults: {application: ${fault}}}\nobjectives: {rto
         [0.5, "p50"],
         [0.95, "p95"],
       ] as const) {
-        // Three standard errors of a rank among the 4096 incidents distilled and the 20 000 played.
+        // Three standard errors of a rank among the 4096 distilled incidents and the 20,000 simulated ones.
         const slack = 3 * Math.sqrt(q * (1 - q) * (1 / 4096 + 1 / 20_000));
         const at = (times: readonly number[], share: number) =>
           times[Math.floor(Math.min(0.9999, Math.max(0, share)) * times.length)]!;
@@ -70,7 +70,7 @@ platform: {name: ${platform}, faults: {application: ${fault}}}\nobjectives: {rto
     },
   );
 
-  it("the exact reading and the simulation agree, classes of incidents included", { tags: "deep" }, () => {
+  it("the exact solver and the simulation agree, including incident classes", { tags: "deep" }, () => {
     const { scenario: read, design } = fitted(`architecture: active-passive\ncoverage: 100%\nhorizon: 10y\n${ONE_MODE}
 platform: {name: sentinel, faults: {application: hostLoss}}`);
     const { unavailability, notes } = answer(read, design, { ...DEFAULT_ASK, method: "exact" });
@@ -87,10 +87,10 @@ platform: {name: sentinel, faults: {application: hostLoss}}`);
   });
 });
 
-describe("what the platform replaces", () => {
-  it("detection and takeover by what each mode is to it: a host lost, a process killed", () => {
+describe("applying a platform", () => {
+  it("replaces detection and failover according to each mode's fault: a lost host or a killed process", () => {
     const { scenario: read } = fitted("architecture: active-passive\nplatform: {name: haproxy}");
-    // Refused: U(0, 2 s) + 2 × 2 s. Silent: three times 2 s more.
+    // A refused connection takes U(0, 2 s) + 2 × 2 s. A silent host adds three times 2 s.
     expect(modeOf(read, "application").detection.mean).toBeCloseTo(5, 12);
     expect(modeOf(read, "hardware").detection.mean).toBeCloseTo(11, 12);
     expect(modeOf(read, "application").recovery).toBe("failover");
@@ -99,7 +99,7 @@ describe("what the platform replaces", () => {
     expect(read.assumptions.map(({ what }) => what)).not.toContain("failures.application.recovery");
   });
 
-  it("not what it knows nothing of, and it says so", () => {
+  it("keeps a mode that it does not model, and notes that", () => {
     const modes = "node: {failures: {hardware: {}, nic: {life: 20y}}}";
     const { scenario: read } = fitted(`architecture: active-passive\nplatform: {name: keepalived}\n${modes}`);
     expect(modeOf(read, "nic").incidents).toBeUndefined();
@@ -109,7 +109,7 @@ describe("what the platform replaces", () => {
     expect(read.assumptions.map(({ what }) => what)).toContain("detection");
   });
 
-  it("a failure that it never sees, by the wait for an operator", () => {
+  it("adds the wait for an operator to a failure that it never detects", () => {
     const { scenario: read } = fitted(
       `architecture: active-active\nplatform: {name: haproxy, faults: {application: freeze}}`,
     );
@@ -117,18 +117,18 @@ describe("what the platform replaces", () => {
     expect(read.platform?.notes?.join("\n")).toContain("freeze is never detected by haproxy");
   });
 
-  it("the repair, where the service comes back in place", () => {
+  it("replaces the repair if the service restarts in place", () => {
     const { scenario: read } = fitted(
       "architecture: active-passive\nplatform: {name: patroni, faults: {application: databaseKill}}",
     );
     const { recovery, repair, incidents } = modeOf(read, "application");
     expect(recovery).toBe("in-place");
-    // A restart in 2 to 2.7 s; the proxy's checks, U(0, 3 s) + 3 s, and an attempt, U(0, 1 s).
+    // The restart takes 2 to 2.7 s, the proxy's checks U(0, 3 s) + 3 s, and a connection attempt U(0, 1 s).
     expect(repair.mean).toBeCloseTo(2.35 + 4.5 + 0.5, 1);
     expect(incidents).toBeUndefined();
   });
 
-  it("the way of its clients not, where an outage is over as soon as it serves again", () => {
+  it("excludes client recovery if an outage ends when the server is back", () => {
     const { scenario: read } = fitted(
       "architecture: active-passive\nplatform: {name: patroni, faults: {application: databaseKill}}\nobjectives: {rtoAt: server}",
     );
@@ -138,7 +138,7 @@ describe("what the platform replaces", () => {
     );
   });
 
-  it("its recovery time objective is held against its clients, and says so", () => {
+  it("judges the RTO at the clients, and says so", () => {
     const text = (rest: string) =>
       `architecture: active-passive\ncoverage: 100%\nhorizon: 10y\n${ONE_MODE}\nobjectives: {rto: 1h${rest}}`;
     const onIt = "\nplatform: {name: keepalived}";
@@ -149,14 +149,14 @@ describe("what the platform replaces", () => {
     expect(simulated(text("")).rto).toMatchObject({ at: null });
   });
 
-  it("not how a mode is recovered from where somebody said so", () => {
+  it("keeps a mode's recovery if the scenario specifies it", () => {
     const modes = "node: {failures: {application: {recovery: in-place}}}";
     const { scenario: read } = fitted(`architecture: active-passive\nplatform: {name: etcd}\n${modes}`);
     expect(modeOf(read, "application").recovery).toBe("in-place");
     expect(modeOf(read, "application").detection.mean).toBeCloseTo(1.29, 1);
   });
 
-  it("by a person, where the platform never ends it by itself", () => {
+  it("uses manual recovery if the platform never recovers by itself", () => {
     const { scenario: read } = fitted(
       "architecture: active-passive\nplatform: {name: kubernetes, settings: {workload: statefulset}}",
     );
@@ -166,7 +166,7 @@ describe("what the platform replaces", () => {
     expect(read.platform?.notes?.join("\n")).toContain("hostLoss is never recovered from by kubernetes itself");
   });
 
-  it("nothing on one node", () => {
+  it("changes nothing on a single node", () => {
     const { scenario: read } = fitted("architecture: single\nplatform: {name: etcd}");
     expect(modeOf(read, "os").detection.mean).toBe(2.5);
     expect(read.platform?.notes).toEqual(["platform etcd: has nothing to do on one node"]);
@@ -179,13 +179,13 @@ it.each([
   ["{name: etcd, settings: {members: 2}}", "platform.settings: a new leader needs 3 members, not 2"],
   ["{name: etcd, faults: {os: databaseKill}}", 'platform.faults.os: "databaseKill" is not one of kill, stop, hostLoss'],
   ["{name: etcd, faults: {hardwear: kill}}", 'platform.faults.hardwear: no node fails by "hardwear"'],
-])("a platform that cannot be: %s", (platform, says) => {
+])("rejects an invalid platform: %s", (platform, says) => {
   const found = problems(`architecture: active-passive\nplatform: ${platform}`);
   expect(found).toHaveLength(1);
   expect(found[0]).toContain(says);
 });
 
-it("clients that nobody tells from the service: an objective for them alone has no meaning without a platform", () => {
+it("rejects rtoAt without a platform, where clients and server are not distinguished", () => {
   expect(problems("architecture: active-passive\nobjectives: {rto: 1min, rtoAt: server}")).toEqual([
     expect.stringContaining(
       "objectives.rtoAt: belongs to a platform; without one an outage is over when the takeover is",

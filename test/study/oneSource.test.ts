@@ -36,7 +36,7 @@ const scenarios = fc
   )
   .filter((text) => !("complaints" in designOf(scenario(text))));
 
-/** Each time that is asked, with the row that tells it. */
+/** Lists each RPO objective with the row that reports it. */
 function judged({ rpo, objectives }: Result) {
   const rows = objectives.filter(({ name }) => name.startsWith("rpo"));
   const results: Pick<RpoResult, "objective" | "verdict" | "causes">[] = !rpo
@@ -48,7 +48,7 @@ function judged({ rpo, objectives }: Result) {
   return results.map((result, i) => ({ ...result, row: rows[i]! }));
 }
 
-it("warnings, verdicts, words and figures say the same of one thing", { tags: "deep" }, () => {
+it("warnings, verdicts, text and metrics agree with one another", { tags: "deep" }, () => {
   fc.assert(
     fc.property(scenarios, (text) => {
       const result = answered(text, { method: "exact" });

@@ -12,7 +12,7 @@ function answered(text: string) {
   return answer(fitted.scenario, fitted.design, ASK);
 }
 
-describe("a site failover, step by step", () => {
+describe("the steps of a site failover", () => {
   const { siteFailover } = answered(`architecture: warm-standby
 nodes: 4
 sites: [{name: here, nodes: 2}, {name: there, nodes: 2}]
@@ -23,17 +23,18 @@ recovery:
   steps: [{name: redirect, takes: 1min, success: 100%}, {name: verify, takes: {uniform: [10min, 20min]}, success: 75%}]
 `);
 
-  it("comes to the sum of the means, those of steps that people finish included", () => {
+  it("add up to the sum of their means, including steps finished by an operator", () => {
     const means = [90, 90 + 1800, 90 + 1800 + 60, 90 + 1800 + 60 + 900 + 0.25 * 7200];
     expect(siteFailover?.map(({ step }) => step)).toEqual(["detect", "declare", "redirect", "verify"]);
     for (const [i, { done }] of siteFailover!.entries()) {
-      // Standard deviations: 1800 of the declaration; 173 and 3 900 or so of the last step; 1 000 trials, five errors.
+      // Standard deviations are 1800 for the declaration, and 173 and about 3,900 for the last step. Allow five
+      // standard errors over 1,000 trials.
       const error = [0, 1800, 1800, 4400][i]! / Math.sqrt(1000);
       expect(Math.abs(done.mean.mean! - means[i]!)).toBeLessThanOrEqual(5 * error + 1e-6);
     }
   });
 
-  it("is told only where a site takes over from another", () => {
+  it("are reported only if a site takes over from another", () => {
     expect(answered("{architecture: n+1, nodes: 3}")).toMatchObject({
       siteFailover: null,
       layout: null,
@@ -42,7 +43,7 @@ recovery:
   });
 });
 
-test("the curve of checkpoints is highest at the best interval, and passes through the one asked for", () => {
+test("the checkpoint curve peaks at the best interval and passes through the requested one", () => {
   const { checkpoints, figures } = answered(`architecture: training
 nodes: 8
 checkpoints: {every: 6h, takes: 2min}
@@ -53,7 +54,7 @@ checkpoints: {every: 6h, takes: 2min}
   expect(asked!.kept / best.kept).toBeCloseTo(figures.ofOptimum!.mean!, 12);
 });
 
-test("the layout has racks within the sites that hold them, and the lines of all rings", () => {
+test("the layout nests racks in their sites and counts the links of all rings", () => {
   const { layout } = answered(`architecture: quorum
 nodes: 5
 sites: [{name: west, kind: site, nodes: 3}, {name: east, kind: site, nodes: 2}]
@@ -72,7 +73,7 @@ network: {rings: 2, racks: [{name: a, nodes: 1}, {name: b, nodes: 2}, {name: c, 
   ]);
 });
 
-test("the lanes of a drill fill its time without a gap, and two writers are there as long as the split-brain lasts", () => {
+test("a drill's lanes have no gaps, and show two writers for the duration of the split-brain", () => {
   const text = `architecture: active-passive
 detection: 3s
 takeover: 5s

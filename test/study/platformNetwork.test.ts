@@ -34,7 +34,8 @@ describe("a partition in an experiment on a platform", () => {
     "is detected by Patroni when the key expires, with one writer: %j",
     (more) => {
       const result = drill("patroni", cut(), more);
-      // ttl 30 s from the last renewal, at most loop_wait 10 s before; etcd looks for expired leases every 0.5 s.
+      // The ttl of 30 s counts from the last renewal, at most `loop_wait` (10 s) earlier; etcd checks for expired
+      // leases every 0.5 s.
       expect(result.timeToDetect.p5.mean).toBeGreaterThan(20);
       expect(result.timeToDetect.max).toBeLessThan(31);
       expect(promoted(result)).toEqual(["node-2"]);
@@ -49,7 +50,7 @@ describe("a partition in an experiment on a platform", () => {
 
   it.each(["primary", "spare"])("gives keepalived two masters until it is over, when the %s is cut off", (target) => {
     const result = drill("keepalived", cut({ target }), { nodes: 2, objectives: { rtoAt: "server" } });
-    // The backup waits three advertisements and its skew of 0.61 s, from the last one that it heard.
+    // The backup waits three advertisement intervals plus its skew of 0.61 s after the last advertisement it received.
     expect(result.splitBrainSeconds).toBeGreaterThan(600 - 3.61);
     expect(result.splitBrainSeconds).toBeLessThan(600 - 2.6);
     expect(codes(result)).toEqual(["platform-does-not-fence"]);
@@ -78,7 +79,7 @@ describe("a partition in an experiment on a platform", () => {
     expect(result.splitBrainSeconds).toBe(0);
   });
 
-  it("moves the pods of a node that is cut off after Kubernetes' toleration, and not after a shorter cut", () => {
+  it("moves a cut-off node's pods after the Kubernetes toleration, but not after a shorter partition", () => {
     const pods = { architecture: "orchestrated", pods: { count: 3, perNode: 2, are: "services" } };
     const long = drill("kubernetes", cut({ target: "node-1" }), pods);
     expect(long.timeToDetect.p5.mean).toBeGreaterThan(40);
@@ -101,11 +102,11 @@ describe("a platform whose nodes vote", () => {
     },
   );
 
-  it("differs in that from one with an arbiter", () => {
+  it("differs from one with an arbiter, which does fail over to the last node", () => {
     expect(drill("patroni", losses).faults[1].recoveredAfter).toBeLessThan(60);
   });
 
-  it("is down in the long run while two of three nodes are", () => {
+  it("is down in the steady state while two of three nodes are down", () => {
     const node = { failures: { hardware: { life: "9000h", repair: { exponential: "1000h" } } } };
     const { unavailability } = run({ platform: "pacemaker", node, crews: 3 }, { method: "exact" });
     // Each node is down a tenth of the time. Failovers add less than a thousandth of that.
@@ -149,7 +150,7 @@ describe("network faults on a platform in the long run", () => {
 
   it("restart the guests after a switch outage that outlasts the watchdog", () => {
     const { low, high } = run({ ...switchOutages("10min"), objectives: { rtoAt: "server" } }).outageDuration.mean;
-    // The outage, and a boot of 60 to 300 s.
+    // The outage plus a boot of 60 to 300 s.
     expect(low).toBeLessThan(600 + 180);
     expect(high).toBeGreaterThan(600 + 180);
   });
@@ -167,12 +168,13 @@ describe("network faults on a platform in the long run", () => {
         method,
         replications: method === "crude" ? 200 : "auto",
       }).downtimePerYear;
-      // 25.25 s until the key is gone, 2 s for the health check and 0.2 s to promote. The sample of the timing is good to 0.3 s.
+      // 25.25 s until the key expires, 2 s for the health check and 0.2 s to promote. The sampled timing is accurate to
+      // 0.3 s.
       expect(Math.abs(mean - 27.45)).toBeLessThan((high - low) / 2 + 0.5);
     },
   );
 
-  it("leave a primary alone that loses only the link to its standby's room", () => {
+  it("do not affect a primary that loses only the link to its standby's room", () => {
     const racks = ["a", "b"].map((name) => ({ name, nodes: 1 }));
     const document = { nodes: 2, network: { racks, link: { life: "1y", repair: "1h" } } };
     const [patroni, keepalived] = ["patroni", "keepalived"].map((platform) => run({ ...document, platform }));
@@ -249,7 +251,7 @@ describe("network faults on a platform in the long run", () => {
   });
 });
 
-describe("what a platform cannot say", () => {
+describe("a fault that the platform's model does not cover", () => {
   it.each([
     ["etcd", cut({ shape: "bridge", target: "node-2" }), { architecture: "quorum" }, /complete partitions only/],
     ["patroni", cut({ kind: "loss", share: "50%" }), {}, /does not cover loss/],
@@ -261,7 +263,7 @@ describe("what a platform cannot say", () => {
     ]);
   });
 
-  it("is a warning in the long run too, as are keys that the platform overrides", () => {
+  it("is also a warning in a long-run simulation, as are keys that the platform overrides", () => {
     const network = { detection: "1s", partitions: [{ kind: "one-way", nodes: ["node-1"] }] };
     const { warnings } = run({ platform: "patroni", quorum: "none", network }, { replications: 20 });
     expect(warnings.filter(({ code }) => code.endsWith("-platform")).map(({ text }) => text)).toEqual([

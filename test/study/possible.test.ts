@@ -13,7 +13,7 @@ loadCatalogue();
 const random = streamOf(41);
 const oneOf = <T>(...of: readonly T[]): T => of[Math.floor(random.uniform() * of.length)]!;
 
-/** A cluster that is often down, seldom or never, or a job that is interrupted all the time. */
+/** Generates a cluster that is down often, seldom or never, or a job that is constantly interrupted. */
 function scenario(): string {
   const life = oneOf("15min", "10h", "1000h", "3y", "100000y");
   const repair = oneOf("immediate", "{exponential: 10min}", "{lognormal: {mean: 8h, cv: 1.5}}", "30h");
@@ -42,7 +42,7 @@ const WAYS: readonly Partial<Ask>[] = [
   { maxEvents: 20_000 },
 ];
 
-it("no figure of any answer, nor an end of its interval, is beyond what is possible", { tags: "deep" }, () => {
+it("no metric or confidence bound of a result is outside its possible range", { tags: "deep" }, () => {
   const found: string[] = [];
   for (let i = 0; i < 40; i++) {
     const text = scenario();
@@ -84,7 +84,7 @@ experiment:
 `,
 };
 
-/** Commands other than `run` of one cluster, on clusters that are down half of the time or next to never. */
+/** Commands other than `run` of one cluster, on clusters that are down half of the time or almost never. */
 const OTHERS = [
   "compare often.yaml seldom.yaml --method crude --max-events 20000",
   "sweep often.yaml --vary nodes=2..3 --vary coverage=0%,100% --max-events 20000",
@@ -99,13 +99,13 @@ const OTHERS = [
   "drill experiment.yaml",
 ];
 
-it.each(OTHERS)("nor is one of hasim %s", { tags: "deep" }, async (words) => {
+it.each(OTHERS)("no metric is outside its possible range in hasim %s", { tags: "deep" }, async (words) => {
   const { stdout, stderr } = await hasim([...words.split(" "), "--json"], FILES);
   expect(stdout, stderr).toMatch(/^\{/);
   expect(impossible(JSON.parse(stdout))).toEqual([]);
 });
 
-it("few long replications are made many short ones, and a job that is interrupted every quarter of an hour is up half of its ten years", () => {
+it("long replications are split into many short ones, and a job interrupted every 15 minutes is up for half of its ten years", () => {
   const { scenario: asked, design } = questionFrom(
     `
 architecture: training

@@ -2,24 +2,24 @@ import { YEAR } from "../../src/input/units/time.js";
 
 const SHARES =
   /^(availability|unavailability|served|degraded|unreliability|yearWithout|withinShare|probability|without|slotsServed|belowFull|effectiveTime|checkpointTime|lostTime|ofOptimum|missionDataLoss|missionSiteFailover|onRecoverySite|timeAboveLatency|behind|dataLost|ceiling|share|withinYears|coverage|compliance|dataLossShare|lossShare|survives)$/;
-/** Seconds of a year. */
+/** Matches the metrics that are in seconds per year. */
 const OF_A_YEAR = /^(downtimePerYear|planned|unplanned|wouldSave|secondsPerYear)$/;
-/** What may be below zero: the difference of two designs, and what one saves. */
+/** Matches the metrics that may be negative: differences between designs, and savings. */
 const SIGNED = /^(differences|purchases|wouldChangeIf|because|reasons|levers|saves|change)$/;
 
 type Part = Readonly<Record<string, unknown>>;
 
-/** What the whole that a figure is a part of says of it. */
+/** The limits that the enclosing result sets for a metric. */
 interface Within {
   readonly horizon: number;
   readonly nodes: number;
 }
 
-/** The most that a figure can be, by its place in the answer. */
+/** Returns the largest possible value of a metric, given its path in the result. */
 function most(path: readonly string[], { horizon, nodes }: Within): number {
   const [key = "", before = ""] = [path.at(-1), path.at(-2)];
   if (before === "mission" && key === "downtime") return horizon;
-  // Of requests it is told how many are served a second.
+  // Under `requests`, "served" is a rate per second, not a share.
   if (SHARES.test(key)) return path[0] === "requests" ? Infinity : 1;
   if (key === "nodesUp") return nodes;
   if (key === "downtimePerMonth") return YEAR / 12;
@@ -28,7 +28,10 @@ function most(path: readonly string[], { horizon, nodes }: Within): number {
   return Number.POSITIVE_INFINITY;
 }
 
-/** Everything in an answer of any command that cannot be, with its place: figures, and numbers that are known by their name. */
+/**
+ * Lists the impossible values in any command's result, with their paths. It checks estimates, and numbers recognized by
+ * their name.
+ */
 export function impossible(answer: unknown): string[] {
   const found: string[] = [];
   const wrong = (path: readonly string[], what: string) => found.push(`${path.join(".")}: ${what}`);
@@ -49,7 +52,7 @@ export function impossible(answer: unknown): string[] {
     }
     const [mean, low, high] = [x.mean, x.low ?? 0, x.high ?? Infinity] as [number | null, number, number];
     if (mean === null && low === 0 && high === Infinity) return;
-    // Sums are rounded: the last digits may differ.
+    // Sums are rounded, so the last digits may differ.
     const room = 1e-9 * Math.abs(mean ?? 0);
     const isInOrder = low <= high && (mean === null || (low <= mean + room && mean <= high + room));
     if (!isInOrder || (!isSigned && (!(low >= 0) || high > highest))) wrong(path, `${mean} (${low} to ${high})`);

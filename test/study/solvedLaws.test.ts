@@ -14,7 +14,7 @@ function asked(text: string) {
   return questionIn(read);
 }
 
-/** By how many per cent the downtime may be off, as the notes tell it. */
+/** Extracts from the notes the percentage by which the downtime may be off. */
 const farOff = (notes: readonly string[]) =>
   Number(notes.map((note) => /may differ by ([\d.]+) %/.exec(note)?.[1]).find((share) => share !== undefined));
 
@@ -31,7 +31,7 @@ coverage: 100%`;
   return { down: unavailability.mean!, notes };
 }
 
-/** E[f(Z)] of a standard normal Z, by the trapezoidal rule. */
+/** Computes E[f(Z)] for a standard normal Z by the trapezoidal rule. */
 function normalMean(f: (z: number) => number): number {
   let sum = 0;
   for (let z = -12; z <= 12; z += 1 / 64) sum += f(z) * Math.exp((-z * z) / 2);
@@ -43,7 +43,7 @@ const lognormal = (cv: number) => (s: number) => {
   return normalMean((z) => Math.exp(-s * MEAN * Math.exp(sigma * z - (sigma * sigma) / 2)));
 };
 
-/** By E[e^−sX] = 1 − s ∫ e^−sx P(X > x) dx over x = e^y. Γ(1 + 1/shape) is 2 for a shape of a half. */
+/** Uses E[e^−sX] = 1 − s ∫ e^−sx P(X > x) dx with x = e^y. Γ(1 + 1/shape) is 2 for a shape of one half. */
 const weibullOfHalf = (s: number): number => {
   let sum = 0;
   for (let y = -40; y < 12; y += 1 / 128) {
@@ -54,9 +54,9 @@ const weibullOfHalf = (s: number): number => {
 };
 
 /*
- * A server begins to work while the other begins its repair R. It works for X ~ Exp(1/λ), and the next such moment is when both are over: after
- * E[max(X, R)] = E[R] + g/λ with g = E[e^−λR], of which 1/λ is up. A standby that fails as well (hot) leaves both at work after a
- * repair in time, for 1/(2λ): up are (1 − g)/λ + g/(2λ) of E[R] + g/(2λ).
+ * A cycle starts when one server begins to work and the other begins its repair R. It works for X ~ Exp(1/λ), and the
+ * cycle ends when both are over: after E[max(X, R)] = E[R] + g/λ with g = E[e^−λR], of which 1/λ is uptime. With a hot
+ * standby, a timely repair leaves both working for 1/(2λ): the uptime is (1 − g)/λ + g/(2λ) out of E[R] + g/(2λ).
  */
 const downCold = (load: number, g: number) => 1 - 1 / (load + g);
 const downHot = (load: number, g: number) => 1 - (2 - g) / (2 * load + g);
@@ -65,7 +65,7 @@ const LAWS: [string, transform: (s: number) => number, within: number][] = [
   ["{lognormal: {mean: 10h, cv: 0.2}}", lognormal(0.2), 1e-6],
   ["{lognormal: {mean: 10h, cv: 0.5}}", lognormal(0.5), 1e-6],
   ["{lognormal: {mean: 10h, cv: 0.8}}", lognormal(0.8), 1e-6],
-  // So like the exponential where failures are rare that it may stay one.
+  // With rare failures this is so close to the exponential that it may be approximated by one.
   ["{lognormal: {mean: 10h, cv: 1}}", lognormal(1), 1e-3],
   ["{lognormal: {mean: 10h, cv: 1.5}}", lognormal(1.5), 1e-6],
   ["{lognormal: {mean: 10h, cv: 4}}", lognormal(4), 1e-6],
@@ -73,9 +73,9 @@ const LAWS: [string, transform: (s: number) => number, within: number][] = [
   ["{uniform: [0h, 20h]}", (s) => (1 - Math.exp(-2 * s * MEAN)) / (2 * s * MEAN), 1e-6],
   ["{gamma: {mean: 10h, shape: 0.4}}", (s) => (1 + (s * MEAN) / 0.4) ** -0.4, 1e-6],
   ["{empirical: [1h, 2h, 27h]}", (s) => (Math.exp(-s) + Math.exp(-2 * s) + Math.exp(-27 * s)) / 3, 1e-6],
-  // No row of phases is as regular as that; 100 of them let one per cent more be down.
+  // No phase-type distribution is this regular; 100 phases give one percent more downtime.
   ["{deterministic: 10h}", (s) => Math.exp(-s * MEAN), 1.1e-2],
-  // Made of phases: used as they are.
+  // Phase-type distributions are used exactly.
   ["{exponential: 10h}", (s) => 1 / (1 + s * MEAN), 1e-12],
   ["{erlang: {mean: 10h, stages: 4}}", (s) => (1 + (s * MEAN) / 4) ** -4, 1e-12],
   [
@@ -92,14 +92,14 @@ const LAWS: [string, transform: (s: number) => number, within: number][] = [
 
 describe.each(LAWS)("a pair whose repairs last %s", (law, transform, within) => {
   it.each([0.1, 0.01, 0.0001])(
-    "is down as the closed form says, with %d failures an hour",
+    "matches the closed-form unavailability, with %d failures an hour",
     { tags: "deep" },
     (perHour) => {
       const g = transform(perHour);
       const cold = solvedPair(law, "cold", perHour);
       const hot = solvedPair(law, "{factor: 100%, latent: 0%}", perHour);
       const load = perHour * MEAN;
-      // At the smallest load the closed form has lost some digits.
+      // At the smallest load the closed form loses some digits.
       const slack = within + 1e-13 / (load * load);
       expect(Math.abs(cold.down / downCold(load, g) - 1)).toBeLessThan(slack);
       expect(Math.abs(hot.down / downHot(load, g) - 1)).toBeLessThan(slack);
@@ -108,8 +108,9 @@ describe.each(LAWS)("a pair whose repairs last %s", (law, transform, within) => 
   );
 });
 
-it("phases are said to be as far off as they are where several long repairs overlap", () => {
-  // Two crews, four of eight lost, repairs of which one in twenty lasts two days: simulated, 20 % less downtime than with two phases each.
+it("the stated error of the phase-type approximation is realistic when several long repairs overlap", () => {
+  // Two crews, four of eight nodes lost, and one repair in twenty lasts two days. Simulation gives 20% less downtime
+  // than two phases per repair.
   const text = readFileSync(new URL("../../scenarios/gpu-inference-latency.yaml", import.meta.url), "utf8");
   const { design, scenario } = asked(text);
   const told = farOff(exactFigures(design.model, scenario.horizon, {}).notes);
@@ -117,7 +118,7 @@ it("phases are said to be as far off as they are where several long repairs over
   expect(told).toBeLessThan(40);
 });
 
-it("phases that somebody chose are said to be as far off as they are", () => {
+it("the stated error of user-chosen phases matches the real one", () => {
   const { down, notes } = solvedPair("{lognormal: {mean: 10h, cv: 1.5}}", "cold", 0.01, { repair: 10 });
   const told = farOff(notes);
   const known = downCold(0.1, lognormal(1.5)(0.01)) / down - 1;

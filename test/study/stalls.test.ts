@@ -8,7 +8,10 @@ import { problems, scenario } from "../scenario/catalogue.js";
 const WEEK = 7 * 86_400;
 const PAIR = "architecture: active-passive\nnode: {failures: {os: {life: 1000000y}}}\nhorizon: 10y";
 
-/** Over some 20,900 stalls, whose cost has a coefficient of variation of 1.5 at most; four standard errors. */
+/**
+ * Checks the mean downtime per stall within four standard errors, over about 20,900 stalls with a coefficient of
+ * variation of at most 1.5.
+ */
 function expectCostOfAStall(text: string, seconds: number): void {
   const { perService } = evaluateLongRun(text, { method: "crude", replications: 40, mttfEvents: 100 });
   const each = (perService.downtimePerYear.mean! * WEEK) / YEAR;
@@ -17,7 +20,8 @@ function expectCostOfAStall(text: string, seconds: number): void {
 
 describe("stalls once a week", () => {
   it.each([1, 2, 3])("of 5 s under keepalived with advertisements every %i s", (advert) => {
-    // The backup's timer strikes evenly between two and three intervals, and its skew; one takeover in five needs a person for 20 s.
+    // The backup's timer expires uniformly between two and three intervals plus its skew. One failover in five needs an
+    // operator for 20 s.
     const first = 2 * advert + 156 / 256;
     const last = Math.max(first, Math.min(5, first + advert));
     const taken = (last - first) / advert;
@@ -34,11 +38,11 @@ platform: {name: keepalived, settings: {advert: ${advert}s}}`;
     expect(WEEK / late.life.mean / taken).toBeCloseTo(1, 2);
   });
 
-  it("that are ridden out replay no log", () => {
+  it("that end before detection cause no log replay", () => {
     expectCostOfAStall(`${PAIR}\nstalls: {lasts: 5s, every: 7d}\ndetection: 9s\nvolume: {kind: san}`, 5);
   });
 
-  it("cost a lone server their length, solved", () => {
+  it("cost a single server their length, in the exact solution", () => {
     const text = `${PAIR.replace("active-passive", "single")}\nstalls: {lasts: {exponential: 5s}, every: 7d}`;
     expect(evaluateLongRun(text, { method: "exact" }).perService.downtimePerYear.mean).toBeCloseTo(
       (5 * YEAR) / (WEEK + 5),
@@ -50,7 +54,7 @@ platform: {name: keepalived, settings: {advert: ${advert}s}}`;
     ["{lasts: 7d, every: 5s}", "stalls.lasts: must be shorter than the time between two stalls"],
     ["{lasts: 5s, every: {deterministic: 7d}}", "stalls.every: is a mean time or a rate"],
     ["{lasts: 5s}", "stalls.every"],
-  ])("%s is refused", (stalls, says) => {
+  ])("rejects %s", (stalls, says) => {
     expect(problems(`${PAIR}\nstalls: ${stalls}`).join()).toContain(says);
   });
 });
@@ -63,11 +67,11 @@ describe("a sweep over the timeout", { tags: "deep" }, () => {
     return (await hasim([...words, ...more])).stdout.replace(/\s+/g, " ");
   };
 
-  it("names the bottom of the valley", async () => {
+  it("names the timeout with the least downtime", async () => {
     expect(await swept()).toContain("the bottom of the valley is at advert 3s.");
   });
 
-  it("finds none where a failover is quick and always works", async () => {
+  it("finds no interior minimum if failover is quick and always works", async () => {
     const text = await swept("--coverage", "100%");
     expect(text).toContain("(advert 1s) to");
     expect(text).not.toContain("valley");

@@ -14,7 +14,7 @@ const files = {
 };
 
 describe("hasim sweep", () => {
-  it("answers every combination as a run does, the last name changing fastest", async () => {
+  it("evaluates every combination as a run does, with the last name changing fastest", async () => {
     const vary = ["--vary", "nodes=2..3", "--vary", "crews=1,unlimited"];
     const { stdout, files: after } = await hasim(
       ["sweep", "x.yaml", ...vary, "--method", "exact", "--json", "--csv", "s.csv"],
@@ -32,21 +32,21 @@ describe("hasim sweep", () => {
     expect(after).toEqual(["s.csv", "x.yaml"]);
   });
 
-  it("a combination that cannot be is said so, and the others are answered", async () => {
+  it("reports an invalid combination and evaluates the others", async () => {
     const words = ["sweep", "x.yaml", "--vary", "need=2,5", "--vary", "years=1", "--nodes", "3"];
     const { code, stdout } = await hasim(words, files);
     expect(code).toBe(0);
     expect(stdout).toMatch(/Not possible\n {2}- need 5, years 1: /);
   });
 
-  it("where none can be, the problem is that of the scenario", async () => {
+  it("reports the scenario's problem if no combination is valid", async () => {
     const { code, stderr } = await hasim(["sweep", "--arch", "n+1", "--vary", "repair=2 parsec"]);
     expect([code, stderr]).toEqual([2, expect.stringContaining('"2 parsec" is not')]);
   });
 });
 
 describe("--vary", () => {
-  it("has ranges, lists, and laws with commas of their own", () => {
+  it("accepts ranges, lists, and distributions that contain commas", () => {
     const vary = variedOf(["nodes=3..5,8", "repair=4h,{lognormal: {mean: 4h, sigma: 0.5}}"]);
     expect(vary.map(({ values }) => values)).toEqual([
       ["3", "4", "5", "8"],
@@ -64,5 +64,5 @@ describe("--vary", () => {
     "nodes=1..99999",
     "nodes=1,,2",
     ["nodes=1", "nodes=2"],
-  ])("%j is refused", (given) => expect(() => variedOf(given)).toThrow(InputProblems));
+  ])("rejects %j", (given) => expect(() => variedOf(given)).toThrow(InputProblems));
 });

@@ -7,7 +7,7 @@ import { designOf } from "../../src/study/answer.js";
 import { warningsAtSight, warningsOf } from "../../src/study/warnings.js";
 import { scenario } from "../scenario/catalogue.js";
 
-/** The codes of what is said before the figures of a pair or more in two racks. */
+/** Returns the warning codes for two or more nodes in two racks. */
 function warned(nodes: number, quorum: string): string[] {
   const read = scenario(`architecture: active-passive
 nodes: ${nodes}
@@ -26,7 +26,7 @@ ${quorum}
   return warningsOf(read, fitted.design, figures).map(({ code }) => code);
 }
 
-/** The codes for a design of text, at a downtime of each service. */
+/** Returns the warning codes for a scenario text, given the unavailability per service. */
 function warnedAt(text: string, perService: Estimate): string[] {
   const read = scenario(text);
   const fitted = designOf(read);
@@ -52,7 +52,7 @@ describe("more than five nines without a common cause", () => {
   ])("%s", (_, text, estimate, codes) => expect(warnedAt(text, estimate)).toEqual(codes));
 });
 
-describe("what is said for all failures", () => {
+describe("a detection or repair time given for all failure modes", () => {
   const code = "said-in-vain";
   const crashes = "architecture: single\nnode: {failures: {application: {}}}\n";
   it.each([
@@ -63,7 +63,7 @@ describe("what is said for all failures", () => {
   ])("%s", (_, text, codes) => expect(warnedAt(text, exactly(1e-3)).filter((one) => one === code)).toEqual(codes));
 });
 
-describe("a failover pair without a word about partitions", () => {
+describe("a failover pair that does not model partitions", () => {
   const code = ["pair-partition-not-modelled"];
   it.each([
     ["architecture: active-passive", code],
@@ -76,7 +76,7 @@ describe("a failover pair without a word about partitions", () => {
   ])("%s: %j", (text, codes) => expect(warnedAt(text, exactly(1e-3))).toEqual(codes));
 });
 
-it("parts replaced at an age, where that is solved as if it came at random moments", () => {
+it("warns if age-based replacement is solved as if it happened at random times", () => {
   const codes = (text: string, method: string) => {
     const fitted = designOf(scenario(text));
     if (!("design" in fitted)) throw new Error(JSON.stringify(fitted));
@@ -102,7 +102,7 @@ describe("a cascade", () => {
   );
 });
 
-describe("survivors that are too few", () => {
+describe("too few surviving nodes", () => {
   it.each([
     ["service: {need: 3}", ["no-spare"]],
     ["service: {need: 2}", []],
@@ -113,7 +113,7 @@ describe("survivors that are too few", () => {
   });
 });
 
-describe("divided minds are warned of", () => {
+describe("warnings of split-brain risks", () => {
   it.each([
     [2, "quorum: none", ["two-nodes-alone"]],
     [2, "quorum: {policy: votequorum, twoNode: true}", ["two-nodes-alone"]],
@@ -129,8 +129,9 @@ describe("divided minds are warned of", () => {
   });
 });
 
-describe("crews that do not keep up", () => {
-  // 365 nodes that fail once in 365 days, one a day, and are repaired in two: two at a time.
+describe("repair crews that cannot keep up", () => {
+  // 365 nodes that each fail once in 365 days give one failure a day. Repairs take two days, so two are under way at a
+  // time.
   const park = (more: string, repair = "2d") => `architecture: n+m
 nodes: 365
 service: {spares: 5}
@@ -144,13 +145,13 @@ ${more}`;
     ["three that work a third of each day", "crews: 3\nworkingHours: {days: 7, hours: 8h, holidays: 0}", "2d", true],
     ["one for repairs of an hour", "crews: 1", "1h", false],
     ["one where new nodes are launched", "crews: 1\nautoscaling: {launch: 2min}", "2d", false],
-  ])("are warned of: %s", (_, crews, repair, isWarned) => {
+  ])("cause a warning or not: %s", (_, crews, repair, isWarned) => {
     expect(warnedAt(park(crews, repair), exactly(1e-2)).includes("repairs-pile-up")).toBe(isWarned);
   });
 });
 
-it("a p99 latency below that of requests that never wait is out of reach", () => {
-  // Of exponential times of 100 ms on average, 1 of 100 is longer than 100 ms × ln 100 = 460.5 ms.
+it("warns of a p99 latency limit below that of requests that never queue", () => {
+  // With exponential times of mean 100 ms, 1 in 100 is longer than 100 ms × ln 100 = 460.5 ms.
   const asking = (p99: string) => `architecture: active-active
 nodes: 3
 service: {demand: 90/s, capacityPerNode: 100/s}
@@ -171,7 +172,7 @@ describe("data without a copy", () => {
   });
 });
 
-it("modes that are found equally late are told in one warning", () => {
+it("merges failure modes with the same slow detection into one warning", () => {
   const read = scenario("architecture: active-passive\nobjectives: {rto: 2s}\n");
   const fitted = designOf(read);
   if (!("design" in fitted)) throw new Error(JSON.stringify(fitted));
@@ -182,16 +183,16 @@ it("modes that are found equally late are told in one warning", () => {
 });
 
 it.each([
-  // 60 s less a takeover of 30 s are three heartbeats of 10 s.
+  // 60 s minus a failover of 30 s leaves three heartbeats of 10 s.
   ["detection: 2min, takeover: 30s, objectives: {rto: 60s}", "{every: 10s, misses: 3}"],
-  // Three advertisements and a part of one: 5 s would be up to 18 s, 4 s are 14.4 s.
+  // Detection takes three advertisement intervals and part of another: up to 18 s at 5 s, and 14.4 s at 4 s.
   [
     "platform: {name: keepalived, settings: {advert: 10s}}, objectives: {rto: 15s, rtoAt: server}",
     "--set advert=4s would do",
   ],
-  // Its ttl is never less than 20 s.
+  // Patroni's ttl is never less than 20 s.
   ["platform: {name: patroni}, objectives: {rto: 10s}", "no single setting of patroni is enough"],
-])("a detection longer than the RTO is told with what would do: %s", (fields, way) => {
+])("a warning of detection longer than the RTO suggests a fix: %s", (fields, way) => {
   const { scenario: asked, design } = designOf(scenario(`{architecture: active-passive, ${fields}}`));
   expect(warningsAtSight(asked, design).find(({ code }) => code === "detection-exceeds-rto").text).toContain(way);
 });

@@ -19,7 +19,7 @@ describe.skipIf(isWithoutBrowser)("the page in Chromium", () => {
   }, 120_000);
   afterAll(() => chromium.close(), 120_000);
 
-  /** Whatever a test does, the page asks nobody for anything and complains of nothing. */
+  /** Opens the page, and checks when the test ends that it made no network requests and logged nothing. */
   async function opened(address = EMPTY, options: BrowserContextOptions = {}): Promise<Page> {
     const { page, troubles } = await visit(chromium, address, options);
     onTestFinished(async () => {
@@ -34,7 +34,7 @@ describe.skipIf(isWithoutBrowser)("the page in Chromium", () => {
     return opened(/file:\S+/.exec(stdout)![0]);
   }
 
-  it("plays a failure by itself and finds the figures, from disk and from a server", async () => {
+  it("plays a failure and computes the metrics without input, from disk and from a server", async () => {
     const asked: string[] = [];
     const server = createServer((request, response) => {
       asked.push(request.url);
@@ -55,18 +55,18 @@ describe.skipIf(isWithoutBrowser)("the page in Chromium", () => {
   describe.each([
     ["clicks", clicks, { colorScheme: "light" }],
     ["keys alone, on a dark phone", keys, { colorScheme: "dark", viewport: { width: 360, height: 740 } }],
-  ] as const)("by %s", (_, { press, choose, raise }, looks) => {
+  ] as const)("operated by %s", (_, { press, choose, raise }, looks) => {
     async function expectReadable(page: Page) {
       expect(await barriers(page)).toEqual([]);
       expect(await page.evaluate("document.documentElement.scrollWidth - innerWidth")).toBeLessThanOrEqual(0);
     }
 
-    it("kills the leader, and sees who takes over after how long", async () => {
+    it("kills the leader and shows which node takes over, and when", async () => {
       const page = await opened(EMPTY, looks);
       await press(button(page, "Step back"));
       await press(button(page, "kill node-1: serves"));
       const [, seconds] = /node-2 serves after ([\d.]+) s/.exec(await textOf(page, ".outcome b"))!;
-      // The third heartbeat is missed after 2 to 3 s, and a takeover lasts 5.
+      // The third heartbeat is missed after 2 to 3 s, and the failover takes 5 s.
       expect(Math.floor(Number(seconds))).toBe(7);
       for (let step = 0; step < 4; step++) await press(button(page, "Step forward"));
       expect(await textOf(page, ".sentence")).toContain("node-2: the service is served again");
@@ -74,7 +74,7 @@ describe.skipIf(isWithoutBrowser)("the page in Chromium", () => {
       await expectReadable(page);
     });
 
-    it("finds the time-out at which a freeze of 5 s is no failover", async () => {
+    it("finds the timeout at which a 5 s freeze causes no failover", async () => {
       const page = await opened(EMPTY, looks);
       await press(button(page, "Freeze it for 5 s"));
       // Five heartbeats are missed in 5 s, never six.
@@ -88,7 +88,7 @@ describe.skipIf(isWithoutBrowser)("the page in Chromium", () => {
       expect(await textOf(page, ".change")).toMatch(/^Time-out 5 → 6 s: [\d.]+ s more downtime a year/);
     });
 
-    it("sees a split brain and prevents it", async () => {
+    it("shows a split brain and prevents it", async () => {
       const page = await opened(EMPTY, looks);
       await press(button(page, "Cut the network"));
       for (let step = 0; step < 2; step++) await press(button(page, "Step forward"));
@@ -101,7 +101,7 @@ describe.skipIf(isWithoutBrowser)("the page in Chromium", () => {
       expect(JSON.parse(stdout).splitBrainSeconds).toBe(0);
     });
 
-    it("compares n+1 with pairs", async () => {
+    it("compares n+1 with active-passive pairs", async () => {
       const page = await opened(EMPTY, looks);
       await press(button(page, "Keep this design"));
       await choose(page.getByLabel("Architecture"), "n+1");
@@ -109,13 +109,13 @@ describe.skipIf(isWithoutBrowser)("the page in Chromium", () => {
       const [pairs, shared] = await page.locator(".compare tbody tr").allInnerTexts();
       expect(pairs).toContain("active-passive: 1 active + 1 standby");
       expect(shared).toContain("n+1: 5 active + 1 spare");
-      // 1.2 servers a service against 2.
+      // n+1 needs 1.2 servers per service, a pair needs 2.
       const dollars = (row: string) => Number(/\$([\d,]+)/.exec(row)![1].replaceAll(",", ""));
       expect(dollars(shared)).toBeLessThan(dollars(pairs));
       await expectReadable(page);
     });
 
-    it("sends the state to a colleague, as a link and as a file", async () => {
+    it("shares the state as a link and as a file", async () => {
       const page = await opened(EMPTY, looks);
       await press(button(page, "Cut the network"));
       await raise(page.getByLabel("Nodes"));
@@ -131,7 +131,7 @@ describe.skipIf(isWithoutBrowser)("the page in Chromium", () => {
     });
   });
 
-  it("strikes a zone, a link and a disk", async () => {
+  it("injects faults into a zone, a link and a disk", async () => {
     const page = await opened();
     await page.getByLabel("Sites").fill("2");
     await staged(page);
@@ -148,7 +148,7 @@ describe.skipIf(isWithoutBrowser)("the page in Chromium", () => {
     }
   });
 
-  it("leads from the questions of init to the advice of plan, and plays it", async () => {
+  it("leads from the questions of init to the recommendation of plan, and plays it", async () => {
     const page = await opened();
     await page.getByText("What should I build?").click();
     for (const [answer, sign] of [
@@ -169,7 +169,7 @@ describe.skipIf(isWithoutBrowser)("the page in Chromium", () => {
     expect(await barriers(page)).toEqual([]);
   });
 
-  it("keeps a title text, and the stage as it is after a wrong scenario or link", async () => {
+  it("treats a title as text, and keeps its state after an invalid scenario or link", async () => {
     const title = "</script><!-- <b>R&D</b> $& {{view}}";
     const page = await explored(`title: '${title}'\narchitecture: quorum\n`);
     await page.getByLabel("The scenario").fill("architecture: quorum\nnodes: many\n");
@@ -180,7 +180,7 @@ describe.skipIf(isWithoutBrowser)("the page in Chromium", () => {
     expect(await textOf(page, "h1")).toBe(title);
   });
 
-  it("plays what is advised for a scenario of needs", async () => {
+  it("plays the recommended design for a scenario that has only needs", async () => {
     const page = await explored("needs: {objectives: {rto: 2min}, constraints: {architectures: [quorum]}}\n");
     await page.getByText("This is the design that is advised").waitFor();
     expect(await page.getByLabel("Architecture").inputValue()).toBe("quorum");
@@ -192,7 +192,7 @@ describe.skipIf(isWithoutBrowser)("the page in Chromium", () => {
     expect(await page.getByLabel("The scenario").inputValue()).toContain("name: patroni");
   });
 
-  describe("gives the bytes of the command line", () => {
+  describe("gives the same JSON as the command line", () => {
     const platforms = {
       etcd: "quorum",
       pacemaker: "active-passive",

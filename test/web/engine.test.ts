@@ -18,21 +18,24 @@ const PAIR = "architecture: active-passive\ndetection: {heartbeat: {every: 1s, m
 const set = (scenario: string, name: string, value: string, service?: string) =>
   withControl(scenario, service, play({ scenario, service }).drill, name, value);
 
-describe("the stage", () => {
-  it.each(ARCHITECTURES.map(({ name }) => name))("of %s keeps its past when it is struck later", (name) => {
-    const { scenario } = set(PAIR, "architecture", name);
-    const first = play({ scenario });
-    const past = ({ actors }) => actors.map(({ spans }) => spans.filter(({ to }) => to < 700));
-    const kind = first.divisible ? "partition" : "freeze";
-    const later = play({
-      scenario,
-      faults: [first.faults[0].fault, { at: "700s", kind, target: "node-1", for: "1min" }],
-    });
-    expect(later.result.faults).toHaveLength(2);
-    expect(past(later)).toEqual(past(first));
-  });
+describe("a playback", () => {
+  it.each(ARCHITECTURES.map(({ name }) => name))(
+    "of %s keeps its earlier events when a later fault is added",
+    (name) => {
+      const { scenario } = set(PAIR, "architecture", name);
+      const first = play({ scenario });
+      const past = ({ actors }) => actors.map(({ spans }) => spans.filter(({ to }) => to < 700));
+      const kind = first.divisible ? "partition" : "freeze";
+      const later = play({
+        scenario,
+        faults: [first.faults[0].fault, { at: "700s", kind, target: "node-1", for: "1min" }],
+      });
+      expect(later.result.faults).toHaveLength(2);
+      expect(past(later)).toEqual(past(first));
+    },
+  );
 
-  it("tells a scenario's own experiment as drill does", async () => {
+  it("has the same timeline as drill for a scenario's own experiment", async () => {
     const scenario = textOf("drills/zone-down.yaml");
     const { stdout } = await hasim(["drill", "own.yaml", "--json"], { "own.yaml": scenario });
     const { result, actors } = play({ scenario });
@@ -40,21 +43,21 @@ describe("the stage", () => {
     expect(actors.map(({ places }) => places[0].name).join("")).toBe("aabbcc");
   });
 
-  it("plays a cluster that has a common cause", () => {
+  it("works for a cluster with correlated failures", () => {
     expect(play({ scenario: textOf("common-cause.yaml") }).result.faults).toHaveLength(1);
   });
 
-  it("forgets the faults of a node that is no longer there", () => {
+  it("drops faults whose target node no longer exists", () => {
     const faults = ["node-3", "node-2"].map((target) => ({ at: "2s", kind: "freeze", target, for: "5s" }));
     expect(play({ scenario: PAIR, faults }).result.faults).toMatchObject([{ target: "node-2" }]);
   });
 
-  it("does not say that all is well of a fault during an outage", () => {
+  it("does not report normal service for a fault injected during an outage", () => {
     const faults = [1, 2].map((node) => ({ at: `${node}s`, kind: "shutdown", target: `node-${node}`, for: "1min" }));
     expect(play({ scenario: PAIR, faults }).outcome.text).not.toContain("goes on");
   });
 
-  it("plays the scenarios that come with hasim, and writes them again as they were meant", { tags: "deep" }, () => {
+  it("works for the shipped scenarios, which survive serialization unchanged", { tags: "deep" }, () => {
     const names = readdirSync(SCENARIOS, { recursive: true }).filter((name) =>
       /^(essay\/|stack\/)?[^/]+\.yaml$/.test(name),
     );
@@ -67,50 +70,50 @@ describe("the stage", () => {
   });
 });
 
-describe("a control", () => {
-  it("deals nodes out to the sites", () => {
+describe("a design control", () => {
+  it("distributes nodes over the sites", () => {
     const { sites } = draftOf(set(set(PAIR, "sites", "3").scenario, "nodes", "5").scenario);
     expect(sites.map(({ nodes }) => nodes)).toEqual([2, 2, 1]);
   });
 
-  it("brings back a site that had lost its last node", () => {
+  it("restores a site that had lost its last node", () => {
     const three = set(PAIR, "sites", "3").scenario;
     expect(set(set(three, "nodes", "2").scenario, "sites", "3").scenario).toBe(three);
   });
 
-  it("names what another architecture has no use for", () => {
+  it("names the sections that another architecture does not support", () => {
     expect(set(set(PAIR, "guard", "on").scenario, "architecture", "single").dropped).toEqual(["quorum", "fencing"]);
   });
 
-  it("changes the service of a stack that is played, and no other", () => {
+  it("changes only the displayed service of a stack", () => {
     const stack = textOf("stack/shop-in-three-zones.yaml");
     const { scenario } = set(stack, "nodes", "3", "database");
     expect(play({ scenario, service: "database" }).actors).toHaveLength(3);
     expect(draftOf(scenario).stack.services.web).toEqual(draftOf(stack).stack.services.web);
   });
 
-  it("refuses what is wrong, and leaves nothing behind when it is emptied", () => {
+  it("rejects an invalid value, and leaves no trace when cleared", () => {
     expect(() => set(PAIR, "takeover", "soon")).toThrow("the input is wrong");
     expect(set(set(PAIR, "network.loss", "1%").scenario, "network.loss", "").scenario).toBe(PAIR);
   });
 
-  it("counts the stalls that outlast the time-out as false failovers", () => {
+  it("counts stalls that outlast the timeout as false failovers", () => {
     const { falseFailovers } = figuresOf(set(PAIR, "stalls", "every 7d").scenario, ROUGH);
-    // Of stalls of mean 3 s, those longer than a detection of 2 to 3 s.
+    // The fraction of stalls, with a mean of 3 s, that outlast a detection time of 2 to 3 s.
     const share = 3 * (Math.exp(-2 / 3) - Math.exp(-1));
     expect(falseFailovers / (365.25 / 7)).toBeCloseTo(share, 1);
   });
 
-  it("tells the false failovers that a longer time-out saves", () => {
+  it("reports the false failovers that a longer timeout avoids", () => {
     const lossy = set(PAIR, "network.loss", "0.5%").scenario;
     const [three, four] = [lossy, set(lossy, "timeout", "4").scenario].map((text) => figuresOf(text, ROUGH));
-    // One heartbeat is heard, and the next three are lost.
+    // One heartbeat arrives, and the next three are lost.
     expect(three.falseFailovers).toBeCloseTo(YEAR * 0.995 * 0.005 ** 3, 3);
     expect(difference(three, four)).toContain("3.9 fewer false failovers");
   });
 });
 
-it("the time line gives a year no more room than a minute, and finds each moment again", () => {
+it("the playback axis gives a year no more room than a minute, and maps positions back to times", () => {
   const axis = new Axis([[2, 3, 63, YEAR].map((at) => ({ at, what: "fault" }))]);
   expect(axis.placeOf(3) - axis.placeOf(2)).toBeCloseTo(1);
   expect(axis.placeOf(YEAR) - axis.placeOf(63)).toBeCloseTo(axis.placeOf(63) - axis.placeOf(3));

@@ -6,7 +6,7 @@ import { hasim, somewhere } from "../cli/hasim.js";
 const pageOf = ({ stdout }) => readFileSync(new URL(/file:\S+/.exec(stdout)[0]), "utf8");
 
 describe("hasim explore", () => {
-  it("writes one file of less than 500 kB compressed, which may load nothing", async () => {
+  it("writes one file, under 500 kB compressed, whose policy forbids loading anything", async () => {
     const outcome = await hasim(["explore"]);
     expect(outcome).toMatchObject({ code: 0, files: ["hasim.html"] });
     expect(gzipSync(pageOf(outcome)).length).toBeLessThan(500_000);
@@ -15,7 +15,7 @@ describe("hasim explore", () => {
     expect(policy).not.toContain("unsafe-");
   });
 
-  it("lays flags over the file", async () => {
+  it("applies flags over the scenario file", async () => {
     const outcome = await hasim(["explore", "a.yaml", "--nodes", "5", "--out", "b c.html"], {
       "a.yaml": "architecture: quorum",
     });
@@ -28,7 +28,7 @@ describe("hasim explore", () => {
     expect(outcome).toMatchObject({ code: 2, files: ["a.yaml"] });
   });
 
-  it("writes over its own page unasked, and over no other", async () => {
+  it("overwrites its own page without --out, but no other file", async () => {
     const folder = somewhere();
     await hasim(["explore"], {}, folder);
     expect((await hasim(["explore"], {}, folder)).code).toBe(0);

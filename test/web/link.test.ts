@@ -10,23 +10,23 @@ const SENT = {
   answers: { "needs.objectives.rto": "2min" },
 };
 
-/** As each version wrote it. These are never changed. */
+/** One link as written by each version. Never change these. */
 const LINKS = [
   "#v1.eJylzkFOwzAUhOGrRLN2I1FUIb2j0HThOpPWtHmG5xeQGvlm7LgYyhEQ69E_-lZUume9QFbURI2WCwSe_U7pXn--LafroNHSNTuTL0bpPpZiyzxoJUfpXgZFwBSXu1fIcUV0CPYVAbesIwSTkQ8iwKNduK1aRu6etqwYBIeKdmoBZ07F-E9LC5jLTHXIc38IuPHdIcc__5wCotYvWt1ASo61L-c3Js-frL35htvPWdHaLzf6c-Y",
 ];
 
-describe("a link to the page", () => {
-  it("of any version opens, and every version has one here", async () => {
+describe("a share link", () => {
+  it("opens in every version, and every version has a sample here", async () => {
     const today = await hashOf(SENT);
     expect(today.split(".")[0]).toBe(LINKS.at(-1).split(".")[0]);
     for (const link of [...LINKS, today]) expect(await sentIn(link)).toEqual(SENT);
   });
 
-  it("opens with the full stop of a mail behind it", async () => {
+  it("opens with trailing punctuation, as in an email", async () => {
     expect(await sentIn(LINKS[0].concat(")."))).toEqual(SENT);
   });
 
-  it("says when it is damaged, or of a later release", async () => {
+  it("is reported if it is damaged or from a later release", async () => {
     for (const link of [LINKS[0].slice(0, -20), "#top", await hashOf(null), await hashOf({ ...SENT, kept: [1] })])
       await expect(sentIn(link)).rejects.toThrow("cut short or damaged");
     await expect(sentIn("#v99.abc")).rejects.toThrow("a later hasim");

@@ -4,10 +4,10 @@ import type { Browser, BrowserContextOptions, Locator, Page } from "playwright-c
 
 export const EMPTY = pathToFileURL(resolve(import.meta.dirname, "../../dist/page/hasim.html")).href;
 
-/** Only against hanging. */
+/** Only a guard against hanging. */
 const PATIENCE = 120_000;
 
-/** The page, opened by somebody who asks for no motion unless told; and whatever it complained of or asked anybody for. */
+/** Opens the page, by default with reduced motion, and collects its console messages, errors and network requests. */
 export async function visit(inside: Browser, address: string, options: BrowserContextOptions = {}) {
   const permissions = ["clipboard-read", "clipboard-write"];
   const page = await inside.newPage({
@@ -29,15 +29,15 @@ export async function visit(inside: Browser, address: string, options: BrowserCo
   return { page, troubles };
 }
 
-/** Waits until the stage shows every change. */
+/** Waits until the playback reflects every change. */
 export const staged = (page: Page) => page.locator("main[aria-busy=false]").waitFor();
-/** Waits until all figures are fine. */
+/** Waits until all metrics are final. */
 export const refined = (page: Page) => page.locator("body:not(:has([aria-busy=true]))").waitFor();
 
 export const button = (page: Page, name: string): Locator => page.getByRole("button", { name });
 export const textOf = (page: Page, selector: string): Promise<string> => page.locator(selector).innerText();
 
-/** The file that a button saves. */
+/** Clicks a download button and returns the path of the downloaded file. */
 export async function saved(page: Page, name: string): Promise<string> {
   const [download] = await Promise.all([page.waitForEvent("download"), button(page, name).dispatchEvent("click")]);
   return download.path();
@@ -46,7 +46,7 @@ export async function saved(page: Page, name: string): Promise<string> {
 export interface Hands {
   press(target: Locator): Promise<void>;
   choose(list: Locator, option: string): Promise<void>;
-  /** One step to the right. */
+  /** Moves a slider one step to the right. */
   raise(slider: Locator): Promise<void>;
 }
 
@@ -69,7 +69,7 @@ export const clicks: Hands = {
   },
 };
 
-/** Goes to something by Tab or Shift+Tab, and presses a key there. */
+/** Moves the focus to an element with Tab or Shift+Tab, and presses a key there. */
 async function keyOn(target: Locator, key: string): Promise<void> {
   const { keyboard } = target.page();
   const element = (await target.elementHandle())!;

@@ -13,9 +13,9 @@ test.each([
   ["UTF-8 with a mark", Buffer.from(`\uFEFF${text}`)],
   ["UTF-16 as PowerShell writes it", utf16(false)],
   ["the other UTF-16", utf16(true)],
-])("%s is read as it was written", (_, bytes) => expect(decoded(bytes, "x.yaml")).toBe(text));
+])("decodes %s", (_, bytes) => expect(decoded(bytes, "x.yaml")).toBe(text));
 
-test("a letter of an old code page is named with its place, not guessed", () => {
+test("rejects a character from a legacy code page, giving its position", () => {
   const bytes = Buffer.from("architecture: single\ntitle: Büro\n", "latin1");
   const problems = () => {
     try {

@@ -10,7 +10,7 @@ import { formatProblem } from "../../../src/input/diagnostics/problem.js";
 import { readScenario } from "../../../src/scenario/readScenario.js";
 import { catalogue } from "../../scenario/catalogue.js";
 
-/** What a person is told when something is refused. */
+/** Returns the error message that `action` produces for the user. */
 function refusal(what: () => unknown): string {
   try {
     what();
@@ -27,14 +27,14 @@ describe("--years", () => {
     ["2.5", "2.5y"],
     ["1e3", "1e3y"],
     ["30d", "30d"],
-  ])("%s is the horizon %s", (years, horizon) => expect(overridesOf({ years })).toEqual({ horizon }));
+  ])("%s sets the horizon to %s", (years, horizon) => expect(overridesOf({ years })).toEqual({ horizon }));
 
   test.each([
     [{ years: "1e9" }, "--years: 1e9 are more than a million"],
     [{ years: "abc" }, '--years: "abc" is not a number of years (such as 10)'],
     [{ years: "" }, '--years: "" is not a number of years (such as 10)'],
     [{ years: "5", horizon: "5y" }, "--years: says the same as --horizon; keep one of them"],
-  ])("%j is refused by its own name", (flags, said) => expect(refusal(() => overridesOf(flags))).toBe(said));
+  ])("rejects %j, naming the flag", (flags, said) => expect(refusal(() => overridesOf(flags))).toBe(said));
 });
 
 describe("--heartbeat and --fencing", () => {
@@ -44,15 +44,15 @@ describe("--heartbeat and --fencing", () => {
     [{ fencing: "yes" }, { fencing: "{}" }],
     [{ fencing: "action=30s,success=99%" }, { fencing: "{action: 30s,success: 99%}" }],
     [{ witness: "cloud" }, { "quorum.witness": "cloud" }],
-  ])("%j is %j", (flags, fields) => expect(overridesOf(flags)).toEqual(fields));
+  ])("converts %j to %j", (flags, fields) => expect(overridesOf(flags)).toEqual(fields));
 
   test.each([
     [{ heartbeat: "2" }, '--heartbeat: "2" is not a time and a number of misses (such as 1s or 1s,5)'],
     [{ heartbeat: "1s,0" }, '--heartbeat: "1s,0" is not a time and a number of misses (such as 1s or 1s,5)'],
     [{ heartbeat: "1s", detection: "3s" }, "--heartbeat: says the same as --detection; keep one of them"],
-  ])("%j is refused", (flags, said) => expect(refusal(() => overridesOf(flags))).toBe(said));
+  ])("rejects %j", (flags, said) => expect(refusal(() => overridesOf(flags))).toBe(said));
 
-  test("all that say nothing are told at once", () => {
+  test("reports all invalid flags at once", () => {
     expect(() => overridesOf({ heartbeat: "2", years: "few" })).toThrow(
       expect.objectContaining({
         problems: ["--heartbeat", "--years"].map((file) => expect.objectContaining({ file })),
@@ -61,24 +61,24 @@ describe("--heartbeat and --fencing", () => {
   });
 });
 
-test("a flag given twice is not taken silently, but for those that are lists", () => {
+test("a repeated flag is rejected, unless it takes a list", () => {
   expect(refusal(() => requireOnce({ nodes: ["6", "7"], arch: "n+1", set: ["a=1", "b=2"], json: [true, true] }))).toBe(
     '--nodes: is given 2 times, "6" and "7"; keep one of them',
   );
 });
 
-describe("--set without a platform to set it of", () => {
+describe("--set without a platform", () => {
   const said = (text: string, overrides: Record<string, string>) => {
     const read = readScenario(text, "s.yaml", catalogue, overrides);
     return "problems" in read ? read.problems.map(formatProblem) : [];
   };
   const setting = { "platform.settings.heartbeat": "200ms" };
-  it("is about --set, and says nothing else", () => {
+  it("gives a single error that names --set", () => {
     expect(said("architecture: n+1", setting)).toEqual([
       '--set: "heartbeat" is a setting of a platform, and none is named; try "--platform etcd"',
     ]);
   });
-  it("is fine where the file or a flag names one", () => {
+  it("is accepted if the file or a flag names a platform", () => {
     expect(said("architecture: n+1\nplatform: {name: etcd}", setting)).toEqual([]);
     expect(said("architecture: n+1", { ...setting, "platform.name": "etcd" })).toEqual([]);
   });
@@ -99,5 +99,5 @@ describe("a file that cannot be read", () => {
       "/dev/zero",
       "/dev/zero: is more than 67108864 bytes long; a scenario is at most 1 MiB, the file of another program 64 MiB",
     ],
-  ])("%j is refused", (file, said) => expect(refusal(() => readText(file))).toBe(said));
+  ])("rejects %j", (file, said) => expect(refusal(() => readText(file))).toBe(said));
 });

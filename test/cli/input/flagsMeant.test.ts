@@ -8,8 +8,8 @@ import { problems } from "../../scenario/catalogue.js";
 
 const flags = ["arch", "downtime-cost", "json", "nodes", "repair-contract", "rto"];
 
-describe("flags spelt otherwise", () => {
-  test("long dashes of a web page are short ones, but not before numbers", () => {
+describe("alternative spellings of flags", () => {
+  test("typographic dashes become hyphens, except before numbers", () => {
     const typed = ["run", "–rto", "30s", "—json", "–-arch", "-–seed", "–5", "-5"];
     expect(withShortDashes(typed)).toEqual(["run", "--rto", "30s", "--json", "--arch", "--seed", "–5", "-5"]);
   });
@@ -32,14 +32,16 @@ describe("flags spelt otherwise", () => {
       ["--repair_contract", "NBD"],
       ["--repair-contract", "NBD"],
     ],
-  ])("%j", (words, meant) => expect(flagsMeant(words, flags)).toEqual(meant));
+  ])("normalizes %j", (words, meant) => expect(flagsMeant(words, flags)).toEqual(meant));
 
-  test("what is no flag stays", () => expect(flagsMeant(["run", "--colour", "--json"], flags)).toBeUndefined());
+  test("an unknown flag is left unchanged", () =>
+    expect(flagsMeant(["run", "--colour", "--json"], flags)).toBeUndefined());
 
-  test("a name to vary is a flag in any letters", () => expect(overridesBy("Nodes", "3")).toEqual({ nodes: "3" }));
+  test("a varied name matches a flag in any letter case", () =>
+    expect(overridesBy("Nodes", "3")).toEqual({ nodes: "3" }));
 });
 
-describe("what cannot be understood names its cause", () => {
+describe("a usage error names its cause", () => {
   const said = (message: string, words: string[]) => notUnderstood(message, words, flags).problems.map(formatProblem);
 
   test("a file after --json", () => {
@@ -54,18 +56,18 @@ describe("what cannot be understood names its cause", () => {
     ]);
   });
 
-  test("a word that is no choice", () => {
+  test("a value that is not among the choices", () => {
     const message = 'Invalid values:\n  Argument: method, Given: "exac", Choices: "auto", "exact"';
     expect(said(message, ["run"])).toEqual(['--method: "exac" is not one of auto, exact; try "exact"']);
   });
 
-  test("money that the shell has cut", () => {
+  test("an amount of money that the shell has expanded", () => {
     const text = problems("architecture: n+1\nnodes: 3", { downtimeCost: "000/min" });
     expect(text[0]).toContain("write --downtime-cost '$5000/min' in single quotes");
   });
 });
 
-test("a question for a plan is not answered for a single server", () => {
+test("a scenario with only needs is not simulated as a single server", () => {
   const needs = { needs: { objectives: { rto: "48h" }, downtimeCost: "$20/h" } };
   expect(check(needs)).toEqual([]);
   expect(() => simulate(needs)).toThrow("architecture: is missing: this is a question for hasim plan");

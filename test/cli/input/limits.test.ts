@@ -3,10 +3,10 @@ import { simulate } from "../../../src/index.js";
 import { hashOf, sentIn } from "../../../src/web/link.js";
 import { hasim } from "../hasim.js";
 
-/** One failure in ten million years: no number of events stops it. */
+/** A scenario with one failure per ten million years, which no event limit stops. */
 const RELIABLE = "architecture: n+1\nnodes: 5000\nnode: {failures: {rare: {life: 10000000y, repair: 1h}}}\n";
 
-describe("input past a limit is refused before it is allocated", () => {
+describe("input beyond a limit is rejected before memory is allocated", () => {
   it.each([
     ["run n+1 --nodes 5000 --horizon 900000y", "more than 30 million activities"],
     ["run n+1 --nodes 5000 --horizon 20000y", "more than 30 million activities"],
@@ -24,7 +24,7 @@ describe("input past a limit is refused before it is allocated", () => {
   it.each([
     ["1%", "at most 100000"],
     ["{share: 1%, burst: 100}", "at most 1000 "],
-  ])("missed heartbeats under a loss of %s", async (loss, message) => {
+  ])("too many missed heartbeats under a loss of %s", async (loss, message) => {
     const text = `architecture: active-passive\nnetwork: {loss: ${loss}}\ndetection: {heartbeat: {every: 1s, misses: 999999999}}`;
     expect(await hasim(["run", "s.yaml"], { "s.yaml": text })).toMatchObject({
       code: 2,
@@ -32,11 +32,11 @@ describe("input past a limit is refused before it is allocated", () => {
     });
   });
 
-  it("by the library", () => {
+  it("in the library", () => {
     expect(() => simulate("architecture: single", {}, { replications: 1e12 })).toThrow("at most 1000000000");
   });
 
-  it("by the page, from a link that inflates", async () => {
+  it("on the web page, for a link that decompresses to a huge size", async () => {
     const hash = await hashOf({ setting: { scenario: " ".repeat(65 * 1024 * 1024) } });
     await expect(sentIn(hash)).rejects.toThrow("damaged");
   });
@@ -50,11 +50,11 @@ describe("an experiment that reaches the event limit", () => {
     return hasim(["drill", "s.yaml"], { "s.yaml": text });
   };
 
-  it("is refused, not passed, when a fault has yet to strike", async () => {
+  it("is rejected, not passed, if a fault has not been injected yet", async () => {
     expect(await drill("20d")).toMatchObject({ code: 2, stderr: expect.stringContaining("limit of 1000000 events") });
   });
 
-  it("is judged when only heartbeats are left", async () => {
+  it("is evaluated if only heartbeats remain", async () => {
     expect(await drill("1h")).toMatchObject({ code: 1, stderr: "" });
   });
 });

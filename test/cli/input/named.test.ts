@@ -3,7 +3,7 @@ import { variedOf } from "../../../src/cli/flags/varyFlags.js";
 import { withDesignNamed } from "../../../src/cli/terminal/meant.js";
 import { problems, scenario } from "../../scenario/catalogue.js";
 
-test("a design or a platform named without its flag is taken, a file and other names are left alone", () => {
+test("a design or platform name works without its flag, while files and other names are left alone", () => {
   const read = (scenario: string, others?: string[]) =>
     withDesignNamed({ scenario, others }, ["arch", "fault", "platform"]);
   expect(read("N + 1")).toMatchObject({ arch: "N + 1", scenario: undefined });
@@ -13,7 +13,7 @@ test("a design or a platform named without its flag is taken, a file and other n
   expect(withDesignNamed({ scenario: "n+1", arch: "single" }, ["arch"])).toMatchObject({ scenario: "n+1" });
 });
 
-test("0,97 may be one number where there are parts of a whole, and is two where there are whole numbers alone", () => {
+test("0,97 is ambiguous for a fractional field, but 0,2 is two values for an integer field", () => {
   const valuesOf = (text: string) => variedOf(text)[0]!.values;
   expect(() => valuesOf("coverage=0,97")).toThrow(
     expect.objectContaining({
@@ -25,14 +25,14 @@ test("0,97 may be one number where there are parts of a whole, and is two where 
   for (const range of ["3..5", "3-5", "3 to 5"]) expect(valuesOf(`nodes=${range}`)).toEqual(["3", "4", "5"]);
 });
 
-test("commas within the values of a list are named, whatever they divide", () => {
+test("decimal and thousands commas within list values are reported", () => {
   const said = (text: string) => expect.objectContaining({ message: expect.stringContaining(`write ${text}, or`) });
   const lists = { "$5,000/min,$6,000/min": "$5000/min,$6000/min", "97,5%,99,9%": "97.5%,99.9%" };
   for (const [list, meant] of Object.entries(lists))
     expect(() => variedOf(`x=${list}`)).toThrow(expect.objectContaining({ problems: [said(meant)] }));
 });
 
-test("1 beside ratios is a ratio, and 1.0 is one wherever it is typed", () => {
+test("1 among fractions is a fraction, and 1.0 is one everywhere", () => {
   expect(variedOf("coverage=0.9,1")[0]!.values).toEqual(["0.9", "1.0"]);
   expect(variedOf("nodes=1,2")[0]!.values).toEqual(["1", "2"]);
   expect(scenario("architecture: active-passive", { coverage: "1.0" }).inputWarnings).toBeUndefined();
@@ -41,7 +41,7 @@ test("1 beside ratios is a ratio, and 1.0 is one wherever it is typed", () => {
   ]);
 });
 
-test("a path at the top of a file is the block in a block that it stands for, and says nothing twice", () => {
+test("a dotted key at the top of a file stands for nested blocks, and may not repeat a field", () => {
   const asked = "architecture: n+1\nobjectives: {rpo: 1h}\nobjectives.rto: 30s\n";
   expect(scenario(asked).objectives).toMatchObject({ rto: 30, rpo: 3600 });
   expect(problems(`${asked}objectives.RPO: 2h\n`)).toEqual([

@@ -37,7 +37,7 @@ const LOOKALIKES = {
   "a directive": `%${SECRET}\n---\ntitle: x\n`,
 };
 
-describe("a password in a file is not repeated", () => {
+describe("a password in a file is never echoed", () => {
   it.each(Object.entries({ ...UNRECOGNIZED, ...LOOKALIKES }))("from %s", async (_, text) => {
     const folder = somewhere();
     const commands = ["run", "compare x", "plan", "drill", "trace", "verify", "import", "explore", "merge"];
@@ -64,7 +64,7 @@ describe("a password in a file is not repeated", () => {
   });
 });
 
-describe("a short scenario with a mistake still gets its fix", () => {
+describe("a short scenario with a mistake still gets a suggested fix", () => {
   it.each([
     ["sead: 3", 'unknown key; try "seed"'],
     ["rto: 1h", "it belongs to objectives"],

@@ -8,7 +8,7 @@ nodes: 1
 node: {failures: {loose contact: {life: 10s, repair: 1s}}}
 `;
 
-it("something that strikes without end is refused with a sentence, as soon as that can be foreseen", async () => {
+it("a scenario with too many events is rejected with a short message, as soon as that can be predicted", async () => {
   const words = ["run", "server.yaml", "--method", "crude", "--years", "1000"];
   const { stderr, stdout, code } = await hasim(words, { "server.yaml": server });
   expect(stdout).toBe("");
@@ -16,7 +16,7 @@ it("something that strikes without end is refused with a sentence, as soon as th
   expect(code).toBe(2);
 });
 
-it("a chain that is too large to be solved is refused with a sentence, not called a fault of the program", async () => {
+it("a Markov chain that is too large is rejected with a short message, not as an internal error", async () => {
   const servers = {
     "servers.yaml":
       "architecture: n+1\nnodes: 12\nnode: {failures: {a: {life: 1y, repair: 8h}, b: {life: 2y, repair: 4h}}}\n",
@@ -27,7 +27,7 @@ it("a chain that is too large to be solved is refused with a sentence, not calle
   expect(code).toBe(2);
 });
 
-it("what may slow down is given time, and no more than the most", () => {
+it("the event limit allows for a run slowing down, but never exceeds its maximum", () => {
   expect(mostEvents(1e5, 1, 300)).toBe(3e7);
   expect(mostEvents(3e7, 1, 1)).toBe(3e7);
   expect(() => mostEvents(1e5, 1, 1000)).toThrow(TooManyEvents);

@@ -7,7 +7,7 @@ const bomb = [
 ].join("\n");
 const base = "architecture: n+1\nnodes: 6\n";
 
-/** What is wrong, how it is given, and what the message must name: the place and the thing. */
+/** Each case has a description, the arguments, the files, and the location and subject that the message must name. */
 const wrong: [what: string, words: string[], files: Record<string, string>, says: RegExp][] = [
   ["a missing file", ["run", "missing.yaml"], {}, /^missing\.yaml: there is no such file$/m],
   ["bad YAML", ["run", "s.yaml"], { "s.yaml": `${base}service: [` }, /^s\.yaml:3:\d+/m],
@@ -129,7 +129,7 @@ const wrong: [what: string, words: string[], files: Record<string, string>, says
   ],
 ];
 
-describe("wrong input gets a sentence with a place, exit code 2, and nothing else", () => {
+describe("invalid input gets a one-sentence error with its location, exit code 2 and no other output", () => {
   for (const [what, words, files, says] of wrong) {
     it.concurrent(what, async () => {
       const { code, stdout, stderr, files: left } = await hasim(words, files);
@@ -139,7 +139,7 @@ describe("wrong input gets a sentence with a place, exit code 2, and nothing els
     });
   }
 
-  it.concurrent("all problems of a file come at once, in the order of the text", async () => {
+  it.concurrent("reports all problems of a file at once, in source order", async () => {
     const text = "architecture: n+1\nnodes: 6\ntakeover: -30s\ncoverage: 120%\nfoo: 1\n";
     const { stderr } = await hasim(["check", "s.yaml"], { "s.yaml": text });
     expect(stderr.split("\n").map((line) => line.split(":")[1])).toEqual(["3", "4", "5", undefined]);

@@ -7,7 +7,7 @@ import { parse, parseAllDocuments } from "yaml";
 import { hasim, somewhere } from "../hasim.js";
 
 const QUESTION = "sweep scenario.yaml --vary nodes=3..5 --vary repair=4h,24h";
-/** Outages are frequent, so that cells are soon precise. */
+/** Outages are frequent, so that the sweep points converge quickly. */
 const SCENARIO = `architecture: n+1
 nodes: 3
 horizon: 1y
@@ -21,7 +21,7 @@ let whole = {};
 
 beforeAll(async () => {
   symlinkSync(resolve("bin/hasim.js"), join(bin, "hasim"));
-  // These stand for the schedulers: they note their words, and answer with the number of the call.
+  // Fake schedulers that record their arguments and print the number of the call.
   for (const name of ["sbatch", "aws"])
     writeFileSync(
       join(bin, name),
@@ -49,7 +49,7 @@ const run = ([program, ...words]: string[], env: object = {}) =>
 
 const inShell = (line: string) => ["sh", "-c", line];
 
-/** Of each call that a script makes to its scheduler, what follows each word. */
+/** Runs a script and returns its calls to the scheduler, each as a map from an argument to the next one. */
 function callsOf(script: string, env?: object) {
   run(["sh", resolve("deploy", script)], env);
   const calls = read(folder, "calls").trim().split("\n");

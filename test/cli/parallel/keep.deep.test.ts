@@ -13,14 +13,14 @@ const run = (replications: number) => ["run", B, "--method", "crude", "--replica
 const sweep = (nodes: string) => `sweep --arch n+1 --vary nodes=${nodes} --max-events 20000 --json`.split(" ");
 const PLAN = "plan --rto 48h --environment none --json".split(" ");
 
-/** HASIM_KILLS=100 for the long form. */
+/** Set HASIM_KILLS=100 for the long version of the test. */
 const KILLS = Number(process.env.HASIM_KILLS ?? 12);
 
 const blocksIn = (keep: string) => join(keep, readdirSync(keep)[0]!);
 
 afterEach(() => vi.unstubAllEnvs());
 
-it("threads do blocks and change no byte", async () => {
+it("worker threads compute blocks without changing the output", async () => {
   vi.stubEnv("HASIM_DEBUG", "1");
   const [one, three] = [
     await hasim([...run(60_000), "--workers", "1"]),
@@ -31,7 +31,7 @@ it("threads do blocks and change no byte", async () => {
   expect(three.stderr).toMatch(/"elsewhere":[1-9].*"failed":0/);
 });
 
-it.each([run(2_000), sweep("3..5"), PLAN])("%s computes nothing twice, but what is damaged", async (...words) => {
+it.each([run(2_000), sweep("3..5"), PLAN])("%s recomputes only damaged blocks", async (...words) => {
   const keep = somewhere();
   const { stdout } = await hasim(words);
   const kept = () => hasim([...words, "--keep", keep]);
@@ -44,7 +44,7 @@ it.each([run(2_000), sweep("3..5"), PLAN])("%s computes nothing twice, but what 
   expect(await kept()).toMatchObject({ stdout, stderr: expect.stringMatching(/\d+ damaged and done again/) });
 });
 
-it("what is changed computes only what is new, and another seed everything", async () => {
+it("a changed command computes only new blocks, and another seed all of them", async () => {
   const keep = somewhere();
   const counts = async (words: string[]) => {
     const { stdout, stderr } = await hasim([...words, "--keep", keep]);
@@ -52,14 +52,14 @@ it("what is changed computes only what is new, and another seed everything", asy
     return /(\d+) found, (\d+) computed/.exec(stderr)!.slice(1).map(Number);
   };
   const [, blocks] = await counts(run(1_000));
-  // The last one was cut short.
+  // The last block of the shorter run was partial.
   expect((await counts(run(2_000)))[0]).toBe(blocks! - 1);
   expect((await counts([...run(1_000), "--seed", "2"]))[0]).toBe(0);
   await counts(sweep("4..5"));
   expect((await counts(sweep("3..6")))[0]).toBe(2);
 });
 
-it(`a run that is killed ${KILLS} times ends in the same bytes`, { timeout: 30_000 * KILLS }, async () => {
+it(`a run that is killed ${KILLS} times still gives identical output`, { timeout: 30_000 * KILLS }, async () => {
   const [keep, words] = [somewhere(), run(4_000 * KILLS)];
   const kept = [...words, "--keep", keep, "--workers", "2"];
   await hasim([...run(100), "--keep", keep]);
@@ -68,7 +68,7 @@ it(`a run that is killed ${KILLS} times ends in the same bytes`, { timeout: 30_0
     const folder = watch(blocksIn(keep));
     const child = spawn(process.execPath, ["dist/bin/hasim.js", ...kept], { stdio: "ignore" });
     const ended = once(child, "exit");
-    // From the moment at which it begins to write something new.
+    // Time the kill from the moment the run starts writing a new block.
     await Promise.race([ended, once(folder, "change").then(() => setTimeout(pause))]);
     child.kill("SIGKILL");
     folder.close();
@@ -85,7 +85,7 @@ it.each([
   [["--workers", "9999"], 'try "auto"'],
   [["--keep", B], "cannot keep blocks"],
   [["--keep", "/proc/hasim"], "cannot keep blocks"],
-])("%j is refused", async (flags, said) => {
+])("rejects %j", async (flags, said) => {
   expect(await hasim([...run(2), ...flags])).toMatchObject({
     code: 2,
     stdout: "",
@@ -106,7 +106,7 @@ it.each([
     ["--workers", "two", "--csv", "a.txt", "--precision", "z", "--nodes", "x"],
     ["--nodes nodes", "--precision", "a.txt", "--workers"],
   ],
-])("of %j each is named", async (flags, places) => {
+])("names every invalid flag in %j", async (flags, places) => {
   const { code, stderr } = await hasim([...run(2), ...flags]);
   expect([code, stderr.match(/^[^:]+(?=:)/gm)]).toEqual([2, places]);
 });
@@ -114,12 +114,12 @@ it.each([
 it.each([
   ["compare", "--arch", "single,n+2x"],
   ["sweep", "--arch", "n+2x", "--vary", "nodes=3..4"],
-])("%s names what is wrong with its designs, its method and its threads at once", async (...words) => {
+])("%s reports invalid designs, method flags and thread counts at once", async (...words) => {
   const { code, stderr } = await hasim([...words, "--precision", "z", "--workers", "0"]);
   expect([code, stderr.match(/^--\w+/gm)]).toEqual([2, ["--arch", "--precision", "--workers"]]);
 });
 
-it("a question that is wrong leaves no folder behind", async () => {
+it("an invalid scenario leaves no cache folder behind", async () => {
   const around = somewhere();
   expect((await hasim([...run(2), "--nodes", "x", "--keep", join(around, "a", "b")])).code).toBe(2);
   expect(readdirSync(around)).toEqual([]);

@@ -7,14 +7,14 @@ import { expectAsOneRun, shardsOf, textsIn } from "./shardsOf.js";
 const PICTURES = "--chart a.svg --report a.html";
 const files = { "s.yaml": "architecture: n+1\nnodes: 3\n" };
 
-test("a sweep, with a cell that cannot be and an objective that is missed", () =>
+test("merges a sweep with an infeasible point and a missed objective", () =>
   expectAsOneRun(
     "sweep s.yaml --vary nodes=1,3,4 --method crude --replications 20 --rto 1s",
     [`--csv a.csv ${PICTURES}`, "--json"],
     { files, code: 1 },
   ));
 
-test("a crude run, held against a history", () =>
+test("merges a Monte Carlo run and compares it with an outage history", () =>
   expectAsOneRun(
     "run s.yaml --method crude --replications 300",
     [`--csv a.csv ${PICTURES}`, "--json --history outages.csv --impact major"],
@@ -25,31 +25,31 @@ test.for([
   ["scenarios/reference", "cold-deterministic.yaml", "accelerated"],
   ["scenarios/reference", "cold-deterministic.yaml", "auto"],
   ["scenarios", "ml-inference-pool.yaml", "auto"],
-] as const)("a run of %s/%s, %s", ([folder, name, method]) =>
+] as const)("merges a run of %s/%s with the method %s", ([folder, name, method]) =>
   expectAsOneRun(`run ${name} --method ${method} --replications 300`, ["--json --csv a.csv"], {
     files: textsIn(folder, [name]),
   }),
 );
 
-test("a run that is too short for a block", async () => {
+test("merges a run that is too short for a block", async () => {
   const call = "run s.yaml --method crude --replications 2 --json";
   const merged = await hasim(["merge", "."], await shardsOf(call, 2, files));
   expect(merged).toMatchObject({ code: 0, stdout: (await hasim(call.split(" "), files)).stdout });
 });
 
-test("an experiment", () =>
+test("merges an experiment", () =>
   expectAsOneRun("drill node-shutdown.yaml --trials 70", [`--details --junit a.xml ${PICTURES}`, "--json"], {
     files: textsIn("scenarios/drills", ["node-shutdown.yaml"]),
   }));
 
-test("a drill on the files of another program", () => {
+test("merges a drill on imported config files", () => {
   const names = ["corosync.conf", "cib.xml"];
   return expectAsOneRun(`drill ${names.join(" ")} --trials 50`, [PICTURES, "--json"], {
     files: textsIn("scenarios/files", names),
   });
 });
 
-test("what is piped in, through a shard and a merge", () => {
+test("pipes standard input through a shard and a merge", () => {
   const piped = (call: string, input: string) =>
     execFileSync(process.execPath, ["bin/hasim.js", ...call.split(" ")], { input, encoding: "utf8", stdio: "pipe" });
   const settings = textsIn("scenarios/files", ["patroni.yml"])["patroni.yml"]!;

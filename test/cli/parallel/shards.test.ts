@@ -11,13 +11,13 @@ const SCENARIO = "title: Zürich\ndrill: {platform: rds, fault: hostLoss, trials
 const files = { "s.yaml": SCENARIO };
 const DRILL = "drill s.yaml";
 
-test("a merged drill is one drill, and so is its exit code", () =>
+test("a merged drill has the same output and exit code as an unsharded one", () =>
   expectAsOneRun(`${DRILL} --threshold ttr<1s`, ["--junit a.xml", "--json"], { files, code: 1 }));
 
-test("a sweep may have more shards than cells", () =>
+test("a sweep may have more shards than points", () =>
   expectAsOneRun("sweep n+1 --vary nodes=3,4 --method crude --replications 2", ["--csv a.csv"], { shards: 3 }));
 
-describe("parts", () => {
+describe("shard files", () => {
   let [first, second, whole] = ["", "", ""];
   beforeAll(async () => {
     [first = "", second = ""] = Object.values(await shardsOf(DRILL, 2, files));
@@ -29,7 +29,7 @@ describe("parts", () => {
     expect(done).toMatchObject({ code: 2, stdout: "", files: Object.keys(parts) });
     return done.stderr;
   };
-  /** With a checksum that fits. */
+  /** Changes a shard file and recomputes its checksum. */
   const changed = (text: string, changes: object) => {
     const part = { ...JSON.parse(text), ...changes, sha256: undefined };
     return JSON.stringify({ ...part, sha256: hashOf(canonical(part)) });
@@ -42,7 +42,7 @@ describe("parts", () => {
     ["UTF-16", (text) => Buffer.from(`\uFEFF${text}`, "utf16le")],
     ["one line, in ASCII", (text) => JSON.stringify(JSON.parse(text)).replace("ü", "\\u00fc")],
     ["keys in another order", (text) => JSON.stringify(JSON.parse(text), reversed, 4)],
-  ])("may be saved again: %s", async (_, saved) => {
+  ])("survive being saved again: %s", async (_, saved) => {
     const folder = somewhere();
     writeFileSync(join(folder, "a"), saved(first));
     expect(await hasim(["merge", "a", "b"], { b: second }, folder)).toMatchObject({
@@ -60,28 +60,28 @@ describe("parts", () => {
     expect(done).toMatchObject({ code: 0, stdout: whole, stderr: "" });
   });
 
-  test.each([".", "part-*.json"])("are missed in %s", async (word) =>
+  test.each([".", "part-*.json"])("are reported as missing in %s", async (word) =>
     expect((await hasim(["merge", word], { "other.json": "{}" })).stderr).toContain(`${word}: there is no part`),
   );
 
-  test("in a folder are not written over", async () => {
+  test("in a folder are not overwritten", async () => {
     const done = await hasim(["merge", ".", "--evidence", "a.json"], { "a.json": first, "b.json": second });
     expect(done.stderr).toContain("a.json: is read, and --evidence would write over it");
   });
 
-  test("count once", async () =>
+  test("count once if duplicated", async () =>
     expect(await merge({ a: first, b: second, c: second })).toMatchObject({
       code: 0,
       stdout: whole,
       stderr: "c: is doubled: b is shard 2/2 too; it counts once\n",
     }));
 
-  test("may come from a scenario with other line ends", async () => {
+  test("may come from a scenario with different line endings", async () => {
     const parts = await shardsOf(DRILL, 2, { "s.yaml": SCENARIO.replaceAll("\n", "\r\n") });
     expect((await merge({ ...parts, "part-1.json": first })).stdout).toBe(whole);
   });
 
-  test("that are of no use are all named at once", async () => {
+  test("that are unusable are all reported at once", async () => {
     const foreign = await shardsOf(`${DRILL} --seed 7`, 1, { "s.yaml": `${SCENARIO}# later\n` });
     const said = await refusal({
       a: first,
@@ -109,12 +109,12 @@ describe("parts", () => {
     );
   });
 
-  test("take the flags of their command only", async () =>
+  test("accept only the flags of their command", async () =>
     expect(await refusal({ a: first, b: second }, "--csv", "a.csv", "--since", "2024-01-01")).toMatch(
       /--csv: is no flag of drill.*\n--since: /,
     ));
 
-  test.each(["own", "own/out/of/reach.yaml"])("name no file that is read or written: %s", async (name) => {
+  test.each(["own", "own/out/of/reach.yaml"])("cannot name a file to be read or written: %s", async (name) => {
     const flags = {
       junit: "x.xml",
       evidence: "x.json",
@@ -149,7 +149,7 @@ test.each([
   ["run n+1 --out a.json", /names the file of a --shard/],
   [`${DRILL} --shard 1/2 --out no/a.json`, /mkdir -p/],
   ["drill patroni --fault hostLoss --set ttl=1y --shard 1/2", /settings are too far apart/],
-])("%s is refused", async (call, said) =>
+])("rejects %s", async (call, said) =>
   expect(await hasim(call.split(" "), files)).toMatchObject({
     code: 2,
     stderr: expect.stringMatching(said),
@@ -179,8 +179,8 @@ test.each<[string, NodeJS.ProcessEnv, string]>([
   ["auto/8", { JOB_COMPLETION_INDEX: "8" }, "no index among 8"],
   ["auto/8", { JOB_COMPLETION_INDEX: "-1" }, "no index among 8"],
   ["auto/8", { ...slurm(1, 8), JOB_COMPLETION_INDEX: "1" }, "differ"],
-])("--shard %s with %j is refused", (given, env, said) => expect(() => shardOf(given, env)).toThrow(saying(said)));
+])("rejects --shard %s with %j", (given, env, said) => expect(() => shardOf(given, env)).toThrow(saying(said)));
 
-test.each(["", "auto", "1/0", "-1/8", "1.5/8", "3/", "1/10001", "$I/8"])("--shard %j is no shard", (given) =>
+test.each(["", "auto", "1/0", "-1/8", "1.5/8", "3/", "1/10001", "$I/8"])("rejects the malformed --shard %j", (given) =>
   expect(() => shardOf(given, {})).toThrow(saying("is not which of how many")),
 );

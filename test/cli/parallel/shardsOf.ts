@@ -8,7 +8,7 @@ export type Files = Record<string, string>;
 export const textsIn = (folder: string, names: readonly string[]): Files =>
   Object.fromEntries(names.map((name) => [name, readFileSync(join(folder, name), "utf8")]));
 
-/** The parts of a call, each made in a folder of its own. */
+/** Runs each shard of a command in its own folder, and returns the shard files. */
 export async function shardsOf(call: string, shards: number, files: Files = {}): Promise<Files> {
   const parts: Files = {};
   for (let shard = 1; shard <= shards; shard++) {
@@ -32,13 +32,16 @@ async function answerOf(call: string, files: Files) {
 
 interface Case {
   readonly files?: Files;
-  /** Files that the merge has too. */
+  /** Files that are also available to the merge. */
   readonly beside?: Files;
   readonly shards?: number;
   readonly code?: number;
 }
 
-/** With each of these output flags a merge far from the scenario answers as one run does, from all blocks and no others. */
+/**
+ * Checks that, for each set of output flags, a merge in a folder without the scenario matches an unsharded run, using
+ * all stored blocks and computing none.
+ */
 export async function expectAsOneRun(
   call: string,
   outputs: readonly string[],

@@ -7,7 +7,7 @@ import { hasim } from "../hasim.js";
 const folder = fileURLToPath(new URL("../../../scenarios/essay/", import.meta.url));
 const claims = readdirSync(folder).filter((name) => name.endsWith(".yaml"));
 
-it.concurrent.each(claims)("%s is as it claims", async (name) => {
+it.concurrent.each(claims)("%s gives its expected values", async (name) => {
   const { stdout, code } = await hasim(["verify", `${folder}${name}`, "--max-events", "200000"]);
   expect(stdout).toMatch(/^ok /);
   expect(code).toBe(0);

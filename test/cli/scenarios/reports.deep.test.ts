@@ -15,7 +15,7 @@ const file = (name: string) => fileURLToPath(new URL(`../../../scenarios/${name}
 const two = ["--availability", "99.9%", "--zones", "2"];
 const few = ["--method", "crude", "--replications", "50"];
 
-/** Of each kind of answer a command, and figures that its report must have as `--json` has them. */
+/** A command for each kind of result, and the values from `--json` that its report must contain. */
 // biome-ignore lint/suspicious/noExplicitAny: what JSON.parse gives.
 const REPORTS: [string, string[], (json: any) => string[]][] = [
   [
@@ -70,10 +70,10 @@ const REPORTS: [string, string[], (json: any) => string[]][] = [
   ],
 ];
 
-/** Letters as they are read: where a line may break does not matter. */
+/** Collapses whitespace, so that line breaks do not matter. */
 const read = (text: string) => text.replaceAll(/\s+/g, " ");
 
-describe.skipIf(isWithoutBrowser)("--report, opened as a file", () => {
+describe.skipIf(isWithoutBrowser)("--report, opened in a browser", () => {
   const folder = mkdtempSync(join(tmpdir(), "hasim-reports-"));
   let inside: Browser;
   beforeAll(async () => {
@@ -81,26 +81,23 @@ describe.skipIf(isWithoutBrowser)("--report, opened as a file", () => {
   });
   afterAll(() => inside?.close());
 
-  it.each(REPORTS)(
-    "%s: reads well on a screen and on paper, and says what --json says",
-    async (name, words, figures) => {
-      const written = join(folder, `${name}.html`);
-      const { stdout, stderr } = await hasim([...words, "--json", "--report", written]);
-      expect(stderr).toBe("");
-      const { page, troubles } = await opened(inside, written);
-      const text = read((await page.evaluate("document.body.innerText")) as string);
-      for (const told of figures(JSON.parse(stdout))) expect(text).toContain(read(told));
-      expect(text).toContain(SECTIONS.architecture);
-      expect(text).toContain("How to get the same figures again");
-      expect(await barriers(page)).toEqual([]);
-      // A4 less its margins: nothing is wider, and no row is torn apart.
-      await page.emulateMedia({ media: "print" });
-      await page.setViewportSize({ width: 680, height: 900 });
-      const cut = `[...document.querySelectorAll("table, svg, pre")].filter((part) => part.getBoundingClientRect().right > 681).length
+  it.each(REPORTS)("%s: is readable on screen and in print, and agrees with --json", async (name, words, figures) => {
+    const written = join(folder, `${name}.html`);
+    const { stdout, stderr } = await hasim([...words, "--json", "--report", written]);
+    expect(stderr).toBe("");
+    const { page, troubles } = await opened(inside, written);
+    const text = read((await page.evaluate("document.body.innerText")) as string);
+    for (const told of figures(JSON.parse(stdout))) expect(text).toContain(read(told));
+    expect(text).toContain(SECTIONS.architecture);
+    expect(text).toContain("How to get the same figures again");
+    expect(await barriers(page)).toEqual([]);
+    // At the width of A4 minus its margins, nothing overflows and no row is split across pages.
+    await page.emulateMedia({ media: "print" });
+    await page.setViewportSize({ width: 680, height: 900 });
+    const cut = `[...document.querySelectorAll("table, svg, pre")].filter((part) => part.getBoundingClientRect().right > 681).length
       + [...document.querySelectorAll("tr")].filter((row) => getComputedStyle(row).breakInside !== "avoid").length`;
-      expect(await page.evaluate(cut)).toBe(0);
-      expect((await page.pdf({ preferCSSPageSize: true })).length).toBeGreaterThan(10_000);
-      expect(troubles).toEqual([]);
-    },
-  );
+    expect(await page.evaluate(cut)).toBe(0);
+    expect((await page.pdf({ preferCSSPageSize: true })).length).toBeGreaterThan(10_000);
+    expect(troubles).toEqual([]);
+  });
 });

@@ -9,8 +9,8 @@ const files = readdirSync(folder)
   .filter((name) => name.endsWith(".yaml"))
   .map((name) => folder + name);
 
-describe("the truth suite", () => {
-  it("every reference scenario verifies, exactly and by simulation with three seeds", async () => {
+describe("the reference scenarios", () => {
+  it("all verify, exactly and by simulation with three seeds", async () => {
     const { code, stdout, stderr } = await hasim([
       "verify",
       ...files,
@@ -28,7 +28,7 @@ describe("the truth suite", () => {
       }[]
     ).flatMap(({ file, checks }) => checks.map((check) => ({ file: file.slice(folder.length), ...check })));
     expect(checks.filter((check) => check.verdict === "miss")).toEqual([]);
-    // Only fixed repair times cannot be a Markov chain.
+    // Only deterministic repair times cannot be solved as a Markov chain.
     const skipped = checks
       .filter((check) => check.verdict === "skipped")
       .map((check) => `${check.file} ${check.reading}`);

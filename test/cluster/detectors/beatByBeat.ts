@@ -1,7 +1,7 @@
 import type { GilbertElliott } from "../../../src/cluster/detectors/gilbertElliott.js";
 import type { Stream } from "../../../src/kernel/random/stream.js";
 
-/** The slow, obvious twin: plays every heartbeat and counts until `misses` in a row are lost. */
+/** A slow, obviously correct reference: simulates every heartbeat, and counts them until `misses` in a row are lost. */
 export function beatByBeat(loss: number, misses: number, stream: Stream): number {
   const below = loss * 4294967296;
   let run = 0;
@@ -12,8 +12,8 @@ export function beatByBeat(loss: number, misses: number, stream: Stream): number
 }
 
 /**
- * The same, loss by loss: how many heartbeats are received before the next one is lost is geometric, so that only losses
- * cost anything. Still every loss is played, and rows of them are counted as they come.
+ * Counts heartbeats until `misses` in a row are lost, simulating only the losses. The number received between two
+ * losses is geometric, so received heartbeats cost nothing.
  */
 export function lossByLoss(loss: number, misses: number, stream: Stream): number {
   const perBeat = Math.log1p(-loss);
@@ -27,7 +27,10 @@ export function lossByLoss(loss: number, misses: number, stream: Stream): number
   }
 }
 
-/** The same on a link that is good or bad, begun in its long-run state; the state changes after each heartbeat. */
+/**
+ * Counts heartbeats until `misses` in a row are lost on a Gilbert–Elliott link that starts in steady state. The state
+ * may change after each heartbeat.
+ */
 export function burstyBeatByBeat(link: GilbertElliott, misses: number, stream: Stream): number {
   const { lossGood, lossBad, toBad, toGood } = link;
   const happens = (chance: number): boolean => stream.uint32() < chance * 4294967296;
@@ -41,8 +44,8 @@ export function burstyBeatByBeat(link: GilbertElliott, misses: number, stream: S
 }
 
 /**
- * From a crash at a random moment between two heartbeats to its declaration, in periods: plays heartbeats up to the crash,
- * starting over whenever the node is falsely declared, and waits `misses` periods from the last one received.
+ * Returns the periods from a crash, at a random time between two heartbeats, to its detection. It simulates heartbeats
+ * up to the crash, starts over after any false suspicion, and waits `misses` periods from the last one received.
  */
 export function crashByBeat(loss: number, misses: number, stream: Stream): number {
   const last = 40 + Math.floor(20 * stream.uniform());

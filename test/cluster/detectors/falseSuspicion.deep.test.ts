@@ -9,7 +9,7 @@ import { expectTwins } from "./twins.js";
 const SAMPLES = 100_000;
 const LONG = 300_000;
 
-describe("skip-ahead against heartbeat by heartbeat, 100 000 samples of each", () => {
+describe("skip-ahead sampling matches simulating each heartbeat, over 100,000 samples", () => {
   it.each(INDEPENDENT.map(([loss, misses], i) => ({ loss, misses, i })))(
     "loss $loss, $misses misses",
     ({ loss, misses, i }) => {
@@ -29,7 +29,7 @@ describe("skip-ahead against heartbeat by heartbeat, 100 000 samples of each", (
   );
 });
 
-describe("rare ones against loss by loss, which costs the twin one draw a loss", () => {
+describe("rare suspicions match a reference that simulates each loss", () => {
   it.each([
     [0.1, 3, SAMPLES],
     [0.02, 2, SAMPLES],
@@ -45,7 +45,7 @@ describe("rare ones against loss by loss, which costs the twin one draw a loss",
     LONG,
   );
 
-  it("one draw stands for ten thousand heartbeats and more where one in a hundred or fewer are lost and three mean death", () => {
+  it("one draw replaces over 10,000 heartbeats at 1% loss or less with three misses", () => {
     for (const loss of [0.01, 0.005, 0.001]) {
       expect(falseSuspicionLaw({ loss, misses: 3, every: 1 }).mean).toBeGreaterThan(1e4);
     }

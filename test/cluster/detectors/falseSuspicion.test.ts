@@ -11,11 +11,14 @@ import { average, expectTwins, streamOf } from "./twins.js";
 
 const YEAR = 8766 * 3600;
 
-/** Heartbeats one setting may cost its slow twin; the long tests take 100 000 samples of each. */
+/**
+ * The number of heartbeats that the slow reference may simulate per setting. The deep tests take 100,000 samples of
+ * each.
+ */
 const BUDGET = 6e6;
 const samplesFor = (mean: number): number => Math.max(2000, Math.min(20_000, Math.floor(BUDGET / mean)));
 
-describe("skip-ahead against heartbeat by heartbeat, losses independent", () => {
+describe("skip-ahead sampling matches simulating each heartbeat, with independent losses", () => {
   it.each(INDEPENDENT.map(([loss, misses], i) => ({ loss, misses, i })))(
     "loss $loss, $misses misses",
     ({ loss, misses, i }) => {
@@ -25,13 +28,13 @@ describe("skip-ahead against heartbeat by heartbeat, losses independent", () => 
   );
 });
 
-describe("skip-ahead against heartbeat by heartbeat, losses in bursts (Gilbert-Elliott)", () => {
+describe("skip-ahead sampling matches simulating each heartbeat, with bursty losses (Gilbert-Elliott)", () => {
   it.each(BURSTY.map(([link, misses], i) => ({ link, misses, i })))("$link, $misses misses", ({ link, misses, i }) => {
     const law = burstySuspicionLaw({ ...link, misses, every: 1 });
     expectTwins(law, (s) => burstyBeatByBeat(link, misses, s), { count: samplesFor(law.mean), seed: 300 + i });
   });
 
-  it("two equal states are independent losses", () => {
+  it("a link with two identical states has independent losses", () => {
     const same = burstyBeats({ lossGood: 0.2, lossBad: 0.2, toBad: 0.3, toGood: 0.4 }, 3);
     const plain = beatsUntilSuspicion({ loss: 0.2, misses: 3 });
     expect(same.mean / plain.mean).toBeCloseTo(1, 13);
@@ -40,7 +43,7 @@ describe("skip-ahead against heartbeat by heartbeat, losses in bursts (Gilbert-E
     for (const h of [0.001, 0.5, 3, 20]) expect(same.firstPast(h)).toBe(plain.firstPast(h));
   });
 
-  it("the same share lost in bursts is far worse: 21 to 465 times as many false alarms were found for such links", () => {
+  it("the same loss rate in bursts causes over 21 times as many false alarms", () => {
     const link = { lossGood: 0.001, lossBad: 0.3, toBad: 0.01, toGood: 0.1 };
     const plain = beatsUntilSuspicion({ loss: meanLoss(link), misses: 4 });
     const times = plain.mean / burstyBeats(link, 4).mean;
@@ -48,8 +51,8 @@ describe("skip-ahead against heartbeat by heartbeat, losses in bursts (Gilbert-E
   });
 });
 
-describe("numbers", () => {
-  /** P(N > n) by the plain recursion over runs, in another way than the source does. */
+describe("numerical values", () => {
+  /** Computes P(N > n) by a plain recursion over run lengths, independently of the source's method. */
   function survivalByRuns(p: number, k: number, beats: number): number {
     const runs = new Array<number>(k).fill(0);
     runs[0] = 1;
@@ -69,7 +72,7 @@ describe("numbers", () => {
     [0.9, 3],
     [0.75, 3],
     [0.01, 2],
-  ])("loss %d, %i misses: the survival, its tail and its moments", (p, k) => {
+  ])("loss %d, %i misses: survival function, tail and moments are correct", (p, k) => {
     const beats = beatsUntilSuspicion({ loss: p, misses: k });
     for (const n of [0, k - 1, k, k + 1, 3 * k, 16 * k, 16 * k + 1, 70 * k, 200 * k]) {
       expect(Math.exp(-beats.hazardAfter(n)) / survivalByRuns(p, k, n)).toBeCloseTo(1, 11);
@@ -88,7 +91,7 @@ describe("numbers", () => {
       ]);
   });
 
-  it("false alarms a node and year at one heartbeat a second, as tabulated", () => {
+  it("false alarms per node-year at one heartbeat per second match tabulated values", () => {
     const aYear = (loss: number, misses: number) => YEAR / falseSuspicionLaw({ loss, misses, every: 1 }).mean;
     expect(aYear(0.01, 3)).toBeCloseTo(31.2, 1);
     expect(aYear(0.01, 5)).toBeCloseTo(0.0031, 4);
@@ -98,7 +101,7 @@ describe("numbers", () => {
     expect(aYear(0.001, 3)).toBeCloseTo(0.0315, 4);
   });
 
-  it("a crash on a link that loses a tenth is found 3.3893 periods later on average with four misses", () => {
+  it("at 10% loss and four misses, a crash is detected after 3.3893 periods on average", () => {
     const law = crashDetection({ loss: 0.1, misses: 4, every: 1 });
     expect(law.mean).toBeCloseTo(3.3893, 4);
     const stream = streamOf(5);
@@ -107,7 +110,7 @@ describe("numbers", () => {
     expect(crashDetection({ loss: 0, misses: 3, every: 2 }).mean).toBeCloseTo(5, 12);
   });
 
-  it("phi: thresholds as timeouts, in standard deviations above the mean", () => {
+  it("phi accrual thresholds convert to the expected timeouts, in standard deviations above the mean", () => {
     const z = (shape: "normal" | "logistic", threshold: number) =>
       phiTimeout({ shape, threshold, mean: 0, deviation: 1 });
     for (const [threshold, deviations] of [
@@ -126,7 +129,7 @@ describe("numbers", () => {
     expect(() => phiTimeout({ shape: "normal", threshold: 0, mean: 1, deviation: 1 })).toThrow("threshold");
   });
 
-  it("SWIM: periods to the first detection, false suspicions, bound of the shuffled round", () => {
+  it("SWIM has the expected detection time, false suspicion rate and round-robin bound", () => {
     expect(swimDetectionPeriods(5)).toBeCloseTo(1.463, 3);
     expect(swimDetectionPeriods(10)).toBeCloseTo(1.53, 3);
     expect(swimDetectionPeriods(100)).toBeCloseTo(1.577, 3);
@@ -139,7 +142,7 @@ describe("numbers", () => {
   });
 });
 
-describe("as a law of the kernel", () => {
+describe("the false suspicion time as a kernel distribution", () => {
   const laws: Record<string, Law> = {
     plain: falseSuspicionLaw({ loss: 0.2, misses: 3, every: 0.1 }),
     bursty: burstySuspicionLaw({ lossGood: 0.01, lossBad: 0.5, toBad: 0.02, toGood: 0.2, misses: 3, every: 0.1 }),
@@ -149,7 +152,7 @@ describe("as a law of the kernel", () => {
   };
 
   it.each(Object.keys(laws))(
-    "the hazard passes every value at its inverse, and a heartbeat is what it takes: %s",
+    "the cumulative hazard crosses each value at its inverse, and not a heartbeat earlier: %s",
     (name) => {
       const law = laws[name];
       const every = law.inverseHazard(0) > 1 ? 1 : 0.1;
@@ -161,7 +164,7 @@ describe("as a law of the kernel", () => {
     },
   );
 
-  it("long after the start it forgets: what is left has the mean of the whole", () => {
+  it("is memoryless long after the start: the residual time has the full mean", () => {
     const law = laws.plain;
     const stream = streamOf(9);
     const left = Array.from({ length: 20_000 }, () => law.residual(1234.56, stream));
@@ -169,7 +172,7 @@ describe("as a law of the kernel", () => {
     expect(Math.abs(average(left) - law.mean)).toBeLessThan(3 * Math.sqrt(law.variance / left.length) + 0.3);
   });
 
-  it("the rare keep their digits: the long-run hazard is one over the mean", () => {
+  it("keeps its precision for rare events: the long-run hazard rate is one over the mean", () => {
     for (const name of ["rare", "rareBursts", "rarest"]) {
       const law = laws[name];
       expect((law.cumulativeHazard(1e7) / 1e7) * law.mean).toBeCloseTo(1, 4);
@@ -177,7 +180,7 @@ describe("as a law of the kernel", () => {
     }
   });
 
-  it("what cannot happen never does, and what is no probability is refused", () => {
+  it("is infinite without loss, and rejects invalid parameters", () => {
     for (const law of [
       falseSuspicionLaw({ loss: 0, misses: 3, every: 1 }),
       burstySuspicionLaw({ lossGood: 0, lossBad: 0, toBad: 0.1, toGood: 0.1, misses: 2, every: 1 }),
@@ -190,14 +193,14 @@ describe("as a law of the kernel", () => {
     expect(() => burstyBeats({ lossGood: 0, lossBad: 0.5, toBad: 0, toGood: 0.1 }, 2)).toThrow("change");
   });
 
-  it("a greater uniform never gives a longer time, so paired runs stay paired", () => {
+  it("is monotone in the uniform variate, which preserves common random numbers", () => {
     const law = laws.plain;
     const times = [0.5, 0.1, 0.01, 1e-4, 1e-9].map((u) => law.inverseHazard(-Math.log(u)));
     expect([...times].sort((a, b) => a - b)).toEqual(times);
   });
 });
 
-it("a year of six nodes with a heartbeat a second, one in a hundred lost, takes a draw for each ten thousand heartbeats and more", () => {
+it("a year of six nodes at 1% loss takes less than one draw per 10,000 heartbeats", () => {
   const law = falseSuspicionLaw({ loss: 0.01, misses: 3, every: 1 });
   const stream = streamOf(77);
   const alarmsOfAYear = (): number => {
@@ -208,7 +211,7 @@ it("a year of six nodes with a heartbeat a second, one in a hundred lost, takes 
     return alarms;
   };
   const years = Array.from({ length: 60 }, alarmsOfAYear);
-  // 31.2 a node and year, nearly a Poisson number; one draw each in the place of a million heartbeats.
+  // About 31.2 alarms per node-year, nearly Poisson. Each draw replaces a million heartbeats.
   const expected = (6 * YEAR) / law.mean;
   expect(Math.abs(average(years) - expected)).toBeLessThan(4 * Math.sqrt(expected / 60));
   expect((6 * YEAR) / expected).toBeGreaterThan(1e4);

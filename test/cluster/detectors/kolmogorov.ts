@@ -1,4 +1,7 @@
-/** Largest distance between two samples' empirical laws. */
+/**
+ * Returns the two-sample Kolmogorov–Smirnov statistic: the largest distance between two empirical distribution
+ * functions.
+ */
 export function twoSampleDistance(a: ArrayLike<number>, b: ArrayLike<number>): number {
   const x = Float64Array.from(a).sort();
   const y = Float64Array.from(b).sort();
@@ -14,7 +17,10 @@ export function twoSampleDistance(a: ArrayLike<number>, b: ArrayLike<number>): n
   return distance;
 }
 
-/** The distance that two samples of one law pass with probability 0.001 (fewer when the law is discrete): c = √(ln(2/α)/2). */
+/**
+ * Returns the distance that two samples of one distribution exceed with probability 0.001 (less if it is discrete): c =
+ * √(ln(2/α)/2).
+ */
 export function criticalDistance(m: number, n: number): number {
   return Math.sqrt((Math.log(2 / 0.001) / 2) * (1 / m + 1 / n));
 }

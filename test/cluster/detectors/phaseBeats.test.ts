@@ -1,14 +1,16 @@
 import { expect, it } from "vitest";
 import { phaseBeats, type Walk } from "../../../src/cluster/detectors/phaseBeats.js";
 
-/** Three states, of which only the last may end; the first two are left with the probability `leaving`. */
+/**
+ * Builds a chain of three states, of which only the last can absorb. The first two are left with probability `leaving`.
+ */
 const walkOf = (leaving: number, ending: number): Walk => ({
   start: Float64Array.of(1, 0, 0),
   steps: Float64Array.of(1 - leaving, leaving, 0, 0, 1 - leaving, leaving, 0.5 - ending, 0, 0.5),
   ends: Float64Array.of(0, 0, ending),
 });
 
-/** The hazard after each of so many steps, one step after another. */
+/** Returns the cumulative hazard after each of `count` steps, computed one step at a time. */
 function stepByStep({ start, steps, ends }: Walk, count: number): number[] {
   const hazards = [0];
   for (let n = 0, at = start; n < count; n++) {
@@ -27,7 +29,7 @@ it.each([
   [0.01, 1e-3],
   [1e-5, 0.1],
 ])(
-  "a walk that moves on with %d and ends with %d has the hazard of its steps, long after it has forgotten its start too",
+  "a chain that advances with %d and absorbs with %d matches the step-by-step hazard, even long after mixing",
   (leaving, ending) => {
     const walk = walkOf(leaving, ending);
     const hazards = stepByStep(walk, 200_000);

@@ -1,6 +1,6 @@
 import type { GilbertElliott } from "../../../src/cluster/detectors/gilbertElliott.js";
 
-/** Losses each by itself: share lost, heartbeats in a row. */
+/** Settings with independent losses: the loss probability and the consecutive misses. */
 export const INDEPENDENT: [loss: number, misses: number][] = [
   [0.5, 1],
   [0.5, 2],
@@ -24,7 +24,7 @@ export const INDEPENDENT: [loss: number, misses: number][] = [
   [0.02, 2],
 ]; // prettier-ignore
 
-/** Lines with bursts, and heartbeats in a row. */
+/** Settings with bursty losses: the link and the consecutive misses. */
 export const BURSTY: [link: GilbertElliott, misses: number][] = [
   [{ lossGood: 0, lossBad: 0.5, toBad: 0.01, toGood: 0.1 }, 3],
   [{ lossGood: 0.01, lossBad: 0.5, toBad: 0.02, toGood: 0.2 }, 4],

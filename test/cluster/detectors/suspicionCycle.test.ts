@@ -5,7 +5,10 @@ import type { Stream } from "../../../src/kernel/random/stream.js";
 import { criticalDistance, twoSampleDistance } from "./kolmogorov.js";
 import { average, streamOf } from "./twins.js";
 
-/** Plays one line heartbeat by heartbeat: how long a node was watched each time, how long taken for dead, and losses in a row at odd moments. */
+/**
+ * Simulates one link heartbeat by heartbeat. Returns how long the node was trusted and suspected in each cycle, and how
+ * often each number of consecutive losses occurred.
+ */
 function rounds(link: GilbertElliott, misses: number, count: number, stream: Stream) {
   const happens = (chance: number): boolean => stream.uniform() < chance;
   const watched: number[] = [];
@@ -28,7 +31,7 @@ function rounds(link: GilbertElliott, misses: number, count: number, stream: Str
     }
     if (run < misses) runs[run]!++;
   }
-  // The first round began in another state than those that follow.
+  // Drop the first cycle, which started in a different state from the rest.
   return { watched: watched.slice(1), dead: dead.slice(1), runs };
 }
 
@@ -41,7 +44,7 @@ const lines: [link: GilbertElliott, misses: number][] = [
   [{ lossGood: 0.2, lossBad: 1, toBad: 0.9, toGood: 0.9 }, 3],
 ];
 
-describe("watched, taken for dead, heard again, and so on", () => {
+describe("the cycle of being monitored, suspected and heard again", () => {
   it.each(lines.map(([link, misses], i) => ({ link, misses, i })))("$link, $misses misses", ({ link, misses, i }) => {
     const { again, heard, crash } = burstyCycle(link, { every: 1, misses });
     const stream = streamOf(500 + i);
@@ -64,7 +67,7 @@ describe("watched, taken for dead, heard again, and so on", () => {
     expect(crash.mean).toBeCloseTo(misses - inARow - 0.5, 1);
   });
 
-  it("equal states are losses each by itself, but for what the plain law of a row of losses leaves out", () => {
+  it("a link with identical states matches independent losses, up to the approximation of the loss run", () => {
     const same = burstyCycle({ lossGood: 0.2, lossBad: 0.2, toBad: 0.3, toGood: 0.4 }, { every: 2, misses: 3 });
     const plain = independentCycle(0.2, { every: 2, misses: 3 });
     for (const part of ["first", "again", "heard", "crash"] as const) {
@@ -77,7 +80,7 @@ describe("watched, taken for dead, heard again, and so on", () => {
     ]);
   });
 
-  it("a burst that is not over brings the next suspicion soon", () => {
+  it("an ongoing burst brings the next suspicion sooner", () => {
     const { first, again } = burstyCycle(
       { lossGood: 0.001, lossBad: 0.6, toBad: 0.001, toGood: 0.05 },
       { every: 1, misses: 4 },
@@ -85,10 +88,11 @@ describe("watched, taken for dead, heard again, and so on", () => {
     expect(again.mean).toBeLessThan(0.8 * first.mean);
   });
 
-  it("bursts have the share and the length they were asked for", () => {
+  it("bursts have the requested loss rate and length", () => {
     const link = burstsOf(0.02, 4);
     expect(meanLoss(link)).toBeCloseTo(0.02, 14);
-    // Three in a row are lost once a burst that lasts so long: toBad·(1 − toGood)² of the good beats, and the good share is 98 %.
+    // Three in a row are lost once per burst of at least that length: toBad·(1 − toGood)² of the good heartbeats, which
+    // are 98% of all.
     const { first } = burstyCycle(link, { every: 1, misses: 3 });
     expect((first.mean * 0.98 * link.toBad * 0.75 ** 2) / 1).toBeCloseTo(1, 0);
   });

@@ -13,9 +13,9 @@ export const average = (values: Float64Array | readonly number[]): number =>
   [...values].reduce((sum, v) => sum + v, 0) / values.length;
 
 /**
- * Both ways of sampling agree with one another and with the closed mean, and that with the sum of P(N > n), which needs no
- * sample. (Of 60 means one seed in six has one beyond 3 sigma: one that stood at 3.2 stood at 1.3 with 15 times the samples,
- * and the seeds of the bursty settings were moved on.)
+ * Checks that both sampling methods agree with each other and with the closed-form mean, and that this mean equals the
+ * sum of P(N > n), which needs no samples. (Among 60 means, one seed in six has one beyond 3 sigma. One that was at 3.2
+ * fell to 1.3 with 15 times the samples, so the seeds of the bursty settings were changed.)
  */
 export function expectTwins(
   law: Law,

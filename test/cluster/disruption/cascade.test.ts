@@ -13,24 +13,27 @@ crews: 1
 cascade: {power: ${power}}
 ${more}`;
 
-/** Four nodes, one crew: with k at work each fails (4/k)^power times as often. Down with fewer than two. */
+/**
+ * Returns the unavailability of four nodes with one crew, where each of k working nodes fails (4/k)^power times as
+ * often. The service is down with fewer than two.
+ */
 function byHand(power: number): number {
   const worse = [4, 3, 2, 1].map((k) => (k * 1e-3 * (4 / k) ** power) / 0.05);
   const weights = [1, worse[0], worse[0] * worse[1], worse[0] * worse[1] * worse[2], worse.reduce((a, b) => a * b)];
   return (weights[3] + weights[4]) / weights.reduce((a, b) => a + b);
 }
 
-describe("survivors that carry more fail more often", () => {
-  it.each([0, 1, 2.5])("as a chain of births and deaths has it: power %d", (power) => {
+describe("cascading overload of the surviving nodes", () => {
+  it.each([0, 1, 2.5])("matches a birth-death chain with power %d", (power) => {
     expect(ask(pool(power)).unavailability.mean! / byHand(power)).toBeCloseTo(1, 9);
   });
 
-  it.each(["crude", "accelerated"] as const)("and the %s simulation covers it", (method) => {
+  it.each(["crude", "accelerated"] as const)("lies within the confidence interval of the %s simulation", (method) => {
     covers(ask(pool(2), method).unavailability, byHand(2));
   });
 
-  it("but not while they stand idle because the service is down", () => {
-    // Nothing fails with one node left, so none of the states has fewer.
+  it("does not apply while the survivors are idle because the service is down", () => {
+    // Nothing fails with one node left, so no state has fewer.
     const worse = [4, 3, 2].map((k) => (k * 1e-3 * (4 / k) ** 2) / 0.05);
     const [a, b, c] = worse;
     const known = (a * b * c) / (1 + a + a * b + a * b * c);
@@ -38,7 +41,7 @@ describe("survivors that carry more fail more often", () => {
   });
 });
 
-describe("a failure that comes back", () => {
+describe("a recurring failure", () => {
   const server = (repeats: string, life = "{exponential: 1000h}") => `architecture: single
 node: {failures: {link: {life: ${life}, repair: {exponential: 1h}, crew: false, ${repeats}}}}
 detection: immediate
@@ -46,19 +49,20 @@ takeover: immediate
 coverage: 100%
 `;
   const repeats = "repeats: {probability: 75%, after: {exponential: 2h}}";
-  // Of four lives three last 2 h.
+  // Three of every four lifetimes last 2 h.
   const known = 1 / (1 + 0.75 * 2 + 0.25 * 1000);
 
-  it("is down the share of time that its lives leave", () => {
+  it("gives the unavailability that follows from its mix of lifetimes", () => {
     expect(ask(server(repeats)).unavailability.mean! / known).toBeCloseTo(1, 10);
     covers(ask(server(repeats), "crude").unavailability, known);
   });
 
-  it("befalls whoever takes over as often as any: nobody sees that a server is about to fail again", {
+  it("affects the node that takes over like any other, because a coming relapse is invisible", {
     tags: "deep",
   }, () => {
     const [seldom, soon, again] = [1 / 400, 1 / 50, 0.3];
-    // Does the server that works fail again soon (a), and how many of the two that stand by do (s)? Followed hour by hour.
+    // The state is whether the active server will relapse (a) and how many of the two standbys will (s). It is iterated
+    // hour by hour.
     let share = Array.from({ length: 6 }, () => 1 / 6);
     for (let hour = 0; hour < 20_000; hour++) {
       const next = share.slice();
@@ -89,11 +93,11 @@ coverage: 100%
     covers(ask(text, "crude").outagesPerYear, 8766 * perHour);
   });
 
-  it("strikes a new server no sooner than another", () => {
+  it("does not shorten the time to a new server's first failure", () => {
     expect(ask(server(repeats)).mttf!.mean! / (1000 * 3600)).toBeCloseTo(1, 10);
   });
 
-  it("is a mode with presets, as is what no heartbeat sees; neither is there unasked", () => {
+  it("has a preset, as gray failure does, and neither is on by default", () => {
     const modes = (text: string) => scenario(`architecture: single\n${text}`).spec.classes[0].modes;
     expect(modes("").map(({ name }) => name)).toEqual(["hardware", "os", "application"]);
     const [gray, flapping] = modes("node: {failures: {gray: {}, flapping: {}}}");
@@ -101,7 +105,7 @@ coverage: 100%
     expect([flapping.repeats!.probability, flapping.recovery]).toEqual([0.8, "in-place"]);
   });
 
-  it("does so of a part that nothing stands in for", () => {
+  it("is rejected for redundant components", () => {
     const text = `architecture: single\nnode: {failures: {link: {life: 1y, parts: {count: 2}, repeats: {}}}}`;
     expect(problems(text).join()).toContain("link.repeats: stands beside redundant parts");
   });

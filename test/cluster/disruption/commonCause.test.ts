@@ -4,7 +4,7 @@ import { designOf } from "../../../src/study/answer.js";
 import { problems, scenario } from "../../scenario/catalogue.js";
 import { ask, covers } from "./ask.js";
 
-/** Nodes of which each fails once in 1000 h and is repaired in 10 h, `need` of which must run. */
+/** Nodes that each fail once in 1000 h and are repaired in 10 h, of which `need` must run. */
 const pool = (nodes: number, need: number, mode = "", more = "") => `architecture: active-active
 nodes: ${nodes}
 service: {need: ${need}}
@@ -15,7 +15,10 @@ coverage: 100%
 crews: unlimited
 ${more}`;
 
-/** Long-run probabilities of a chain with these rates: the balance of each state but the last, and their sum, by elimination. */
+/**
+ * Returns the steady-state probabilities of a chain with these rates, by elimination over the balance equations and the
+ * normalization.
+ */
 function longRun(rate: (from: number, to: number) => number, states: number): number[] {
   const all = Array.from({ length: states }, (_, i) => i);
   const rows = all.map((to) => [
@@ -39,35 +42,35 @@ function longRun(rate: (from: number, to: number) => number, states: number): nu
 
 const choose = (n: number, k: number): number => (k === 0 ? 1 : (choose(n, k - 1) * (n - k + 1)) / k);
 
-describe("a share of the failures befalls all nodes at once", () => {
-  // States by hand: both work, one, none. λ = 1/1000 h, μ = 1/10 h, β = 10 %.
+describe("the beta factor: a share of the failures hits all nodes at once", () => {
+  // Solved by hand, with states for two, one and no working nodes. λ = 1/1000 h, μ = 1/10 h, β = 10%.
   const [lambda, mu, beta] = [1e-3, 0.1, 0.1];
   const one = (lambda * (2 - beta)) / mu;
   const none = (beta * lambda + one * lambda) / (2 * mu);
   const known = none / (1 + one + none);
 
-  it("which leaves a pair the unavailability of the beta-factor model", () => {
+  it("gives a pair the unavailability of the beta-factor model", () => {
     const { unavailability, downtimeByOrigin } = ask(pool(2, 1, ", beta: 10%"));
     expect(unavailability.mean! / known).toBeCloseTo(1, 10);
     expect(Object.keys(downtimeByOrigin)).toEqual(["hardware"]);
   });
 
-  it("whether a mode says so or all of them do", () => {
+  it("is the same whether set per mode or for all modes", () => {
     const said = ask(pool(2, 1, ", beta: 10%")).unavailability;
     expect(ask(pool(2, 1, "", "commonCause: {beta: 10%}")).unavailability).toEqual(said);
     expect(ask(pool(2, 1, ", beta: 10%", "commonCause: {beta: 90%}")).unavailability).toEqual(said);
   });
 
-  it.each(["crude", "accelerated"] as const)("as the %s simulation finds too", (method) => {
+  it.each(["crude", "accelerated"] as const)("lies within the confidence interval of the %s simulation", (method) => {
     covers(ask(pool(2, 1, ", beta: 10%"), method).unavailability, known);
   });
 
-  it.each([0, 5, 50, 100])("and a node fails as often as without, at β = %i %%", (percent) => {
+  it.each([0, 5, 50, 100])("leaves a node's failure rate unchanged at β = %i %%", (percent) => {
     const { figures } = ask(pool(3, 1, `, beta: ${percent}%`));
     expect(figures.nodesUp!.mean!).toBeCloseTo(3 / 1.01, 9);
   });
 
-  it("but for a cold spare, which does not fail at all", () => {
+  it("does not affect a cold spare", () => {
     const cold = (beta: number) =>
       ask(`architecture: active-passive
 node: {failures: {hardware: {life: {exponential: 1000h}, repair: {exponential: 10h}, beta: ${beta}%}}}
@@ -79,7 +82,7 @@ standby: cold
     expect(cold(30) / cold(0)).toBeCloseTo(1, 10);
   });
 
-  it("of one class of nodes: others fail in their own time", () => {
+  it("applies only within a node class", () => {
     const kind = (name: string) =>
       `{name: ${name}, count: 1, failures: {hardware: {life: {exponential: 1000h}, repair: {exponential: 10h}, beta: 10%}}}`;
     const text = pool(2, 1).replace(/node: .*/, `nodeClasses: [${kind("old")}, ${kind("new")}]`);
@@ -87,7 +90,7 @@ standby: cold
   });
 });
 
-describe("a shock takes each working node with a probability", () => {
+describe("a shock that hits each working node with some probability", () => {
   const [lambda, mu, sigma, p] = [1e-3, 0.1, 1 / 400, 0.3];
   const shock =
     "commonCause: {every: {exponential: 400h}, perNode: 30%, detection: immediate, repair: {exponential: 10h}}";
@@ -98,24 +101,24 @@ describe("a shock takes each working node with a probability", () => {
   };
   const working = longRun(rate, 6);
 
-  it.each([1, 3])("as a chain by hand has it, where %i of five must run", (need) => {
+  it.each([1, 3])("matches a hand-written chain when %i of five must run", (need) => {
     const down = working.slice(0, need).reduce((sum, share) => sum + share, 0);
     expect(ask(pool(5, need, "", shock)).unavailability.mean! / down).toBeCloseTo(1, 9);
   });
 
-  it.each(["crude", "accelerated"] as const)("and the %s simulation covers it", (method) => {
+  it.each(["crude", "accelerated"] as const)("lies within the confidence interval of the %s simulation", (method) => {
     covers(ask(pool(5, 2, "", shock), method).unavailability, working[0] + working[1]);
   });
 
-  it("and of twenty alike it only matters how many", () => {
+  it("lumps twenty identical nodes by their counts", () => {
     const found = designOf(scenario(pool(20, 1, "", shock)));
     if ("complaints" in found) throw new Error("unfit");
-    // So many work, fail by themselves, or were taken by the shock: C(22, 2) ways.
+    // The state counts the nodes that work, failed by themselves or were hit by the shock: C(22, 2) combinations.
     expect(enumerate(found.design.model).states).toBe(231);
   });
 });
 
-describe("what cannot be shared", () => {
+describe("common-cause validation and defaults", () => {
   it.each([
     [
       "node: {failures: {hardware: {life: {weibull: {mean: 1y, shape: 2}}, beta: 5%}}}",
@@ -129,7 +132,7 @@ describe("what cannot be shared", () => {
     ["commonCause: {beta: 120%}", /commonCause\.beta/],
   ])("%s", (text, expected) => expect(problems(`architecture: active-active\n${text}`).join("\n")).toMatch(expected));
 
-  it("is 5 % where nobody says, and nothing beside shocks", () => {
+  it("the beta factor defaults to 5%, and to none if there are shocks", () => {
     const beta = (text: string) => scenario(`architecture: active-active\n${text}`).spec.classes[0].modes[0].beta;
     expect([beta("commonCause: {}"), beta("commonCause: {every: 10y}"), beta("")]).toEqual([
       0.05,

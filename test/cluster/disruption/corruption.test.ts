@@ -18,9 +18,9 @@ corruption: {every: {exponential: 960h}, found: {exponential: 10h}, restore: {ex
 backup: {every: 24h, takes: 3h}
 ${more}`;
 
-describe("what spoils the data in every replica", () => {
+describe("corruption of every replica", () => {
   it.each(["single", "active-passive", "active-active", "quorum", "n+m"])(
-    "takes %s down until the last clean copy is back",
+    "takes %s down until the last clean copy is restored",
     (design) => {
       const { unavailability, downtimeByPhase, downtimeByOrigin, outagesPerYear } = ask(spoilt(design));
       expect(unavailability.mean!).toBeCloseTo(40 / 1000, 8);
@@ -31,7 +31,7 @@ describe("what spoils the data in every replica", () => {
     },
   );
 
-  it("the simulation covers it, and every outage lasts until the copy is back", () => {
+  it("lies within the simulation's confidence interval, and each outage lasts until the restore", () => {
     const { unavailability, outageDuration } = ask(spoilt("quorum"), { method: "crude", level: 0.999 });
     expect(unavailability.low).toBeLessThan(0.04);
     expect(unavailability.high).toBeGreaterThan(0.04);
@@ -39,10 +39,10 @@ describe("what spoils the data in every replica", () => {
     expect(outageDuration!.mean.high).toBeGreaterThan(40 * HOUR);
   });
 
-  it("its recovery point is the backup's, whatever else has every write", () => {
+  it("has the backup's recovery point, even if all members have every write", () => {
     const { rpo, warnings } = ask(spoilt("quorum", "objectives: {rpo: 15h}"));
     expect(rpo!.lossPerIncident!.max! / HOUR).toBe(27);
-    // Copies are 3 to 27 h old, each age alike: half of them older than 15 h.
+    // The backup's age is uniform from 3 to 27 h, so half are older than 15 h.
     expect(rpo!.violationsPerYear.mean! / (8766 / 1000 / 2)).toBeCloseTo(1, 6);
     expect(rpo!.verdict).toBe("missed");
     expect(warnings.map(({ code }) => code)).toContain("backup-exceeds-rpo");

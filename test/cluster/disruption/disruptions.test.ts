@@ -10,7 +10,8 @@ function ask(text: string, how: Partial<Ask> = { method: "exact" }): Result {
   return evaluateLongRun(text, how);
 }
 
-// Alone: 5 % of the time (1 in 20 of it unseen), and 10 % (half of it unseen).
+// On their own, the two disruptions are present 5% and 10% of the time, and are undetected for a fifth and for half of
+// that.
 const stopped = (design: string) => `architecture: ${design}
 node: {failures: {hardware: {life: {exponential: 1000000000y}, repair: {exponential: 1h}}}}
 detection: immediate
@@ -25,9 +26,9 @@ const ASIDE: Readonly<Record<string, string>> = {
 };
 const TOGETHER = 1 - 0.95 * 0.9;
 
-describe("what stops every node at once", () => {
+describe("service-wide disruptions", () => {
   it.each(["single", "active-passive", "active-active", "n+1", "quorum", "hot-standby"])(
-    "takes %s down, each by itself, and both share the seconds in which both do",
+    "take %s down independently, and share the downtime when they overlap",
     { tags: "deep" },
     (design) => {
       const { unavailability, downtimeByOrigin, downtimeByPhase, perService } = ask(
@@ -37,34 +38,34 @@ describe("what stops every node at once", () => {
       expect(perService.unavailability.mean!).toBeCloseTo(TOGETHER, 8);
       expect(downtimeByOrigin.release!.mean! / YEAR).toBeCloseTo(0.05 * 0.9 + (0.05 * 0.1) / 2, 7);
       expect(downtimeByOrigin.dns!.mean! / YEAR).toBeCloseTo(0.95 * 0.1 + (0.05 * 0.1) / 2, 7);
-      // Of either alone and of both, whose seconds are halved, what is unseen: 1/5 of the release's, 1/2 of the other's.
+      // The undetected time is 1/5 of the release's and 1/2 of the other's, with overlapping time split in half.
       const unseen = 0.01 * 0.9 + 0.05 * 0.95 + (0.01 * 0.1 + 0.05 * 0.05) / 2;
       expect(downtimeByPhase.detection!.mean! / YEAR).toBeCloseTo(unseen, 7);
     },
   );
 
-  it("is covered by the simulation, whose outages last as long", () => {
+  it("lie within the simulation's confidence intervals, including the outage duration", () => {
     const { unavailability, outageDuration, outagesPerYear } = ask(stopped("n+1"), { method: "crude", level: 0.999 });
     expect(unavailability.low).toBeLessThan(TOGETHER);
     expect(unavailability.high).toBeGreaterThan(TOGETHER);
-    // Outages begin where neither is present: 855 per 1000 h of it end by one of the two rates.
+    // An outage begins only while neither is present, which is 855 of every 1000 h, at the sum of the two rates.
     const perYear = 8766 * 0.855 * (1 / 950 + 1 / 90);
     expect([outagesPerYear.low < perYear, outagesPerYear.high > perYear]).toEqual([true, true]);
     expect(outageDuration!.mean.low).toBeLessThan((TOGETHER * YEAR) / perYear);
     expect(outageDuration!.mean.high).toBeGreaterThan((TOGETHER * YEAR) / perYear);
   });
 
-  it("loses no data", () => {
+  it("lose no data", () => {
     expect(ask(stopped("single")).rpo?.violationsPerYear.mean ?? 0).toBeLessThan(1e-6);
   });
 
-  it("is said once a kind, and of kinds that there are", () => {
+  it("reject duplicate and unknown kinds", () => {
     const found = problems("architecture: single\ndisruptions: [{kind: dns}, {kind: dns}, {kind: relase}]").join("\n");
     expect(found).toMatch(/x\.yaml:2:\d+ disruptions\[2\]\.kind: "relase".*release/);
     expect(problems("architecture: single\ndisruptions: [{kind: dns}, {kind: dns}]").join()).toContain("there already");
   });
 
-  it("is stopped by a canary as often as one says, and over sooner where the old version still runs", {
+  it("are stopped by a canary at the given rate, and end sooner with blue-green rollout", {
     tags: "deep",
   }, () => {
     const release = (more: string) =>
@@ -86,12 +87,12 @@ describe("the first year of a cluster of 2000 machines", () => {
     scenario(`architecture: active-active\nnodes: 4\n${text}`).spec.disruptions!.map(({ origin }) => origin);
   const all = kinds("disruptions: [{kind: first-year}]");
 
-  it("has the ten kinds of Dean's list", () => {
+  it("has the ten kinds in Dean's list", () => {
     expect(all).toHaveLength(10);
     expect(new Set(all).size).toBe(10);
   });
 
-  it("leaves to the scenario what that says itself", () => {
+  it("omits the kinds that the scenario already describes", () => {
     expect(
       kinds("disruptions: [{kind: first-year}, {kind: dns, every: 1y}]").filter((kind) => kind === "dns"),
     ).toHaveLength(1);
@@ -99,7 +100,7 @@ describe("the first year of a cluster of 2000 machines", () => {
     expect(kinds(`${racks}disruptions: [{kind: first-year}]`)).toEqual(all.filter((kind) => kind !== "rack"));
   });
 
-  it("takes single nodes as often as it should: a rack of 20 a year holds one of ours in 3 % of cases", () => {
+  it("hits single nodes at the right rate: each of 20 rack failures a year holds our node with probability 3%", () => {
     const { downtimeByOrigin, outagesPerYear } = ask(`architecture: single
 node: {failures: {hardware: {life: {exponential: 1000000000y}, repair: {exponential: 1h}}}}
 detection: immediate
@@ -111,7 +112,7 @@ disruptions: [{kind: rack, every: {exponential: 0.05y}, mended: {exponential: 3.
     expect(downtimeByOrigin.rack!.mean! / 3600).toBeCloseTo(0.6 * 3.5, 2);
   });
 
-  it("is one kind, whose laws are not said at once", () => {
+  it("rejects distributions set on the list as a whole", () => {
     const found = problems("architecture: single\ndisruptions: [{kind: first-year, every: 1y}]").join();
     expect(found).toMatch(/disruptions\[0\]\.every: belongs to one kind/);
   });

@@ -8,7 +8,7 @@ const HOUR = 3600;
 
 const hoursAYear = ({ mean }: Estimate): number => mean! / HOUR;
 
-/** Servers that fail as told, and are patched every 100 h for an hour. */
+/** Servers that fail as specified, and are patched every 100 h for an hour. */
 const patched = (design: string, hardware = "life: {exponential: 1000000000y}", work = "") => `architecture: ${design}
 node: {failures: {hardware: {${hardware}, repair: {exponential: 10h}}}}
 detection: immediate
@@ -18,11 +18,12 @@ crews: unlimited
 maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 1h}${work}}]
 `;
 
-describe("planned work", () => {
-  it("is an outage on one server, counted apart from the unplanned; both add up", () => {
+describe("planned maintenance", () => {
+  it("is an outage on a single server, and planned and unplanned downtime add up to the total", () => {
     const text = patched("single", "life: {exponential: 1000h}");
     const { downtimePerYear, planned, unplanned, downtimeByPhase, downtimeByOrigin } = ask(text);
-    // Of up: 1 h of work each 100 h, 10 h of repair each 1000 h; in one repair of eleven the work falls due, and follows at once.
+    // Relative to uptime: 1 h of work per 100 h and 10 h of repair per 1000 h. In one repair of eleven the work becomes
+    // due and follows at once.
     const [work, repair] = [0.01 + 0.001 / 11, 0.01];
     expect(hoursAYear(planned)).toBeCloseTo((YEAR * work) / (1 + work + repair), 6);
     expect(hoursAYear(unplanned)).toBeCloseTo((YEAR * repair) / (1 + work + repair), 6);
@@ -33,20 +34,20 @@ describe("planned work", () => {
     expectCovered(ask(text, simulated).unplanned, unplanned.mean!);
   });
 
-  it("is none where the others carry the service, one node after another", () => {
+  it("causes no outage if it is rolling and the other nodes carry the service", () => {
     for (const design of ["active-active\nnodes: 2\nservice: {need: 1}", "active-passive\nnodes: 2"]) {
       const { downtimePerYear, planned, figures } = ask(patched(design));
       expect(hoursAYear(planned)).toBeLessThan(1e-9);
       expect(hoursAYear(downtimePerYear)).toBeLessThan(1e-6);
-      // After each 100 h one of the two is away for 2 h, an hour each.
+      // After every 100 h, one of the two nodes is down for 2 h, an hour each.
       const away = 2 / 102;
       expect(figures.nodesUp!.mean).toBeCloseTo(2 - away, 7);
     }
   });
 
-  it("moves the service once a round, for as long as it says, or while it runs", { tags: "deep" }, () => {
+  it("moves the service once per round, in the specified time or by live migration", { tags: "deep" }, () => {
     const moved = (how: string) => ask(patched("active-passive\nnodes: 2", undefined, `, moves: ${how}`));
-    // The standby goes first; then what the other one does moves there.
+    // The standby goes first, and then the service moves to it.
     expect(hoursAYear(moved("{exponential: 6min}").planned)).toBeCloseTo((YEAR / 102) * 0.1, 2);
     expect(hoursAYear(moved("immediate").downtimePerYear)).toBeLessThan(1e-6);
     const machines = (how: string) =>
@@ -57,14 +58,15 @@ node: {failures: {hardware: {life: {exponential: 1000000000y}}}}
 platform: {name: vsphere}
 maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 1h}${how}}]`);
     expect(machines("").planned.mean).toBe(0);
-    // Each of the two machines has to leave a host at least once a round, and moves no more often than there are hosts.
+    // Each of the two machines must leave a host at least once per round, and moves at most once per host.
     const planned = hoursAYear(machines(", moves: {exponential: 6min}").planned);
     expect(planned).toBeGreaterThan((YEAR / 103) * 0.1);
     expect(planned).toBeLessThan((YEAR / 103) * 0.1 * 2 * 3);
   });
 
-  it("gotcha 12: what fails while a node is away is an outage that the work has made possible, and unplanned", () => {
-    // So seldom that of the ways to be down only the shortest count: rate × the time that both stay away.
+  it("gotcha 12: a failure while another node is in maintenance is an unplanned outage that the work made possible", () => {
+    // Failures are so rare that only the shortest paths to an outage count: the rate times the time that both nodes
+    // stay down.
     const text = patched("active-active\nnodes: 2\nservice: {need: 1}", "life: {exponential: 1000000h}");
     const { downtimePerYear, planned, downtimeByOrigin } = ask(text);
     const away = 2 / 102;
@@ -72,7 +74,7 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
     const twoFailures = 2e-6 * 10 * (1 - away) * 1e-6 * 5;
     expect(hoursAYear(downtimePerYear) / (YEAR * (inWork + twoFailures))).toBeCloseTo(1, 4);
     expect(planned.mean).toBe(0);
-    // Each of the two that are away has half of it.
+    // Each of the two nodes that are down gets half of the downtime.
     expect(hoursAYear(downtimeByOrigin.patching!) / ((YEAR * inWork) / 2)).toBeCloseTo(1, 4);
   });
 
@@ -80,27 +82,28 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
     ["active-passive", 2, 1],
     ["n+1", 6, 5],
     ["n+m\nservice: {spares: 2}", 6, 4],
-  ])("moves each service of %s once a round: who stands by goes first", { tags: "deep" }, (design, nodes, moves) => {
+  ])("moves each service of %s once per round, because standbys go first", { tags: "deep" }, (design, nodes, moves) => {
     const text = `${patched(design)}nodes: ${nodes}\n`
       .replace("takeover: immediate", "takeover: 30s")
       .replace("every: {exponential: 100h}, takes: {exponential: 1h}", "every: 30d, takes: 30min");
-    // A round takes each node half an hour; the next one begins 30 days after it.
+    // A round takes half an hour per node, and the next begins 30 days later.
     const rounds = YEAR / (720 + nodes / 2);
     const seen = ask(text, simulated);
     expectCovered(seen.outagesPerYear, moves * rounds);
     expectCovered(seen.planned, moves * rounds * 30);
     expect(seen.planned.mean! / (moves * rounds * 30)).toBeCloseTo(1, 2);
-    // Its laws have the same means, but in one case of sixty the work on a node is over before the takeover from it.
+    // The exact solver uses the same means, but in one case of sixty the work on a node ends before the takeover from
+    // it.
     expect(ask(text).planned.mean! / (moves * rounds * 30)).toBeCloseTo(1, 3);
     expect(Math.abs(ask(text).outagesPerYear.mean! / (moves * rounds) - 1)).toBeLessThan(1 / 60);
   });
 
   it.each([
-    // Of four nodes two at a time: three are done at twice the speed, the last one alone.
+    // Four nodes, two at a time: three are done at double speed and the last one alone.
     [4, 2, 3 / 2 + 1],
-    // Two must serve, so that of three only one may go, whatever is allowed.
+    // Two must serve, so only one of three may go down, whatever `atOnce` allows.
     [3, 3, 3],
-  ])("takes %i nodes down, %i at once, as long as enough of them serve", { tags: "deep" }, (nodes, atOnce, round) => {
+  ])("takes down %i nodes, %i at once, as long as enough of them serve", { tags: "deep" }, (nodes, atOnce, round) => {
     const text = patched(`active-active\nnodes: ${nodes}\nservice: {need: 2}`, undefined, `, atOnce: ${atOnce}`);
     const exact = ask(text);
     expect(exact.figures.nodesUp!.mean).toBeCloseTo(nodes - nodes / (100 + round), 6);
@@ -108,7 +111,7 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
     expectCovered(ask(text, simulated).figures.nodesUp!, exact.figures.nodesUp!.mean!);
   });
 
-  it("keeps the spares that services need to move to, and pods the room", { tags: "deep" }, () => {
+  it("keeps enough spares for services to move to, and enough room for pods", { tags: "deep" }, () => {
     const moves = (design: string, atOnce: number) =>
       ask(
         patched(design, undefined, `, atOnce: ${atOnce}`).replace(
@@ -116,7 +119,7 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
           "takeover: {exponential: 30s}",
         ),
       );
-    // Each of four services moves once a round, whatever is allowed; the round is the shorter.
+    // Each of four services moves once per round regardless of `atOnce`; only the round gets shorter.
     const slow = moves("n+m\nnodes: 6\nservice: {spares: 2}", 1).outagesPerYear;
     const fast = moves("n+m\nnodes: 6\nservice: {spares: 2}", 2).outagesPerYear;
     expect(fast.mean! / slow.mean!).toBeGreaterThan(1);
@@ -125,18 +128,18 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
     expect(full.figures.nodesUp!.mean).toBeCloseTo(3 - 3 / 103, 6);
   });
 
-  it("is an outage of each service, also where that of one begins as that of another ends", { tags: "deep" }, () => {
+  it("counts an outage for each service, even if one begins as another ends", { tags: "deep" }, () => {
     const text = patched("n+1\nnodes: 3").replace("takeover: immediate", "takeover: {exponential: 2h}");
-    // A round: 100 h, the spare, one that serves until its work is done and taken over, and the work on the last one.
+    // A round is 100 h, the spare, one active node until both its work and its takeover are done, and the last node.
     const untilBoth = 1 + 2 - 1 / (1 / 1 + 1 / 2);
-    // Seldom the next one is due before the last service is taken over, and waits for that.
+    // Occasionally the next round is due before the last service is taken over, and waits for that.
     const waits = (2 / 3) * (2 / 102) * 2;
     const rounds = YEAR / (100 + waits + 1 + untilBoth + 1);
     expect(ask(text).perService.outagesPerYear.mean! / rounds).toBeCloseTo(1, 6);
     expectCovered(ask(text, simulated).perService.outagesPerYear, rounds);
   });
 
-  it("comes no more often where rare failures are drawn more often: replications do not all begin with a round", () => {
+  it("is no more frequent under rare-event simulation, since replications do not all start with a round", () => {
     const text = `${patched("active-passive\nnodes: 2", "life: {exponential: 100h}")}`
       .replace("repair: {exponential: 10h}", "repair: 1min")
       .replace("takeover: immediate", "takeover: 30s")
@@ -146,17 +149,17 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
     expectCovered(seen.planned, (YEAR / 721) * 30);
   });
 
-  it("is not due any more on a machine that is new, and goes on with the others", { tags: "deep" }, () => {
-    // Each launch brings a new node; the rounds stay those of the others.
+  it("is no longer due on a replaced machine, and continues on the others", { tags: "deep" }, () => {
+    // Each launch brings a new node, and the rounds continue on the others.
     const text = `${patched("active-active\nnodes: 3\nservice: {need: 1}", "life: {exponential: 300h}")}autoscaling: {launch: {exponential: 1h}, capacityError: 0%}\n`;
     const exact = ask(text);
     expectCovered(ask(text, simulated).figures.nodesUp!, exact.figures.nodesUp!.mean!);
-    // Of 100 h and a round one node after another is away for an hour at most; each fails once in 300 h of its own.
+    // In each 100 h plus a round, every node is down for at most an hour. Each also fails once in 300 h of uptime.
     expect(3 - exact.figures.nodesUp!.mean!).toBeLessThan(3 / 103 + 3 / 301);
     expect(3 - exact.figures.nodesUp!.mean!).toBeGreaterThan(0.95 * (3 / 103 + 3 / 301));
   });
 
-  it("moves pods a few at a time under a disruption budget, and never begins where that allows none", {
+  it("moves pods a few at a time under a disruption budget, and never starts if the budget allows none", {
     tags: "deep",
   }, () => {
     const pods = (budget: string) =>
@@ -164,7 +167,7 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
         "takeover: immediate",
         "takeover: {exponential: 1h}",
       );
-    // Without one, both pods of a node are away for an hour whenever it is the one that holds them.
+    // Without a budget, both pods are down for an hour whenever the node that holds them is patched.
     expect(hoursAYear(ask(pods("")).planned)).toBeGreaterThan(10);
     expect(hoursAYear(ask(pods(", minAvailable: 1")).downtimePerYear)).toBeLessThan(1e-6);
     expect(ask(pods(", minAvailable: 1"), simulated).downtimePerYear.mean).toBeNull();
@@ -174,17 +177,17 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
     expect(ask(patched("single")).warnings.map(({ code }) => code)).not.toContain("budget-blocks-work");
   });
 
-  it("costs a switch where the work has to move, which people stand by", () => {
+  it("costs one switchover when the service must move, which succeeds because it is supervised", () => {
     const text = patched("active-passive\nnodes: 2").replace("takeover: immediate", "takeover: {exponential: 1min}");
     const { planned, unplanned, outagesPerYear } = ask(text.replace("100%", "50%"));
     expect(hoursAYear(planned) / outagesPerYear.mean!).toBeCloseTo(1 / 60, 6);
     expect(unplanned.mean).toBeLessThan(1e-3);
   });
 
-  it("moves only where that works, which is said, and finds spares that failed unseen", () => {
+  it("reports that failed moves are not modeled, and finds spares with latent failures", () => {
     const [fails, repair] = [1e-7, 10];
     const pair = `${patched("active-passive\nnodes: 2", "life: {exponential: 10000000h}")}standby: {factor: 1, latent: 100%, test: 1000000y}\n`;
-    // A spare that has failed is found by the next round, or by the takeover that needs it; then both are in repair.
+    // A failed spare is found by the next round or by the takeover that needs it; then both nodes are in repair.
     const unseen = fails / (1 / 100 + fails);
     const inRepair = 2 * fails * repair;
     const { unplanned, notModelled } = ask(pair.replace("takes: {exponential: 1h}", "takes: immediate"));
@@ -193,31 +196,31 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
     expect(ask(patched("single")).notModelled.join()).not.toContain("planned moves");
   });
 
-  it("violates no objective for the recovery from what nobody planned", () => {
+  it("does not violate the RTO", () => {
     const objective = "objectives: {rto: 1min}\n";
     expect(ask(patched("single") + objective, simulated).rto!.violationsPerYear.high).toBeLessThan(0.1);
     expect(
       ask(patched("single", undefined, ", rolling: false") + objective, simulated).rto!.violationsPerYear.high,
     ).toBeLessThan(0.1);
-    // Each failure does, one in 1000 h in which it works.
+    // Each failure does violate it, once per 1000 h of uptime.
     const { rto, outagesPerYear } = ask(patched("single", "life: {exponential: 1000h}") + objective, simulated);
     expectCovered(rto!.violationsPerYear, (YEAR / 1020.1) * Math.exp(-1 / 600));
     expect(outagesPerYear.low).toBeGreaterThan(80);
   });
 
-  it("is unplanned from where it overruns its window", () => {
+  it("counts as unplanned once it overruns its window", () => {
     const { planned, unplanned } = ask(patched("single", undefined, ", window: {exponential: 2h}"));
-    // Of an hour on average, what comes before another clock with 2 h: 1/(1/1 + 1/2).
+    // The part of a mean hour that comes before an independent 2 h clock: 1/(1/1 + 1/2).
     expect(hoursAYear(planned)).toBeCloseTo((YEAR * 0.01 * (2 / 3)) / 1.01, 5);
     expect(hoursAYear(unplanned)).toBeCloseTo((YEAR * 0.01 * (1 / 3)) / 1.01, 5);
   });
 
-  it("is answered where it never ends: nobody waits for that", () => {
+  it("still gives a result if it never ends", () => {
     const text = "architecture: single\nmaintenance: [{kind: patching, every: 30d, takes: 1e15y}]\n";
     expect(ask(text, { ...simulated, maxEvents: 1000 }).unavailability.mean).toBeCloseTo(1, 9);
   });
 
-  it("stops every design where all nodes are taken down at once", { tags: "deep" }, () => {
+  it("stops every design if all nodes are taken down at once", { tags: "deep" }, () => {
     for (const design of ["single", "active-active\nnodes: 3", "n+1\nnodes: 3", "quorum\nnodes: 3"]) {
       const { planned, unplanned } = ask(patched(design, undefined, ", rolling: false"));
       expect(hoursAYear(planned)).toBeCloseTo((YEAR * 0.01) / 1.01, 5);
@@ -225,7 +228,7 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
     }
   });
 
-  it("is what runs leave out unless told, and is refused where it makes no sense", () => {
+  it("is reported as not modeled by default, and invalid settings are rejected", () => {
     const left = "planned work: releases, updates, maintenance";
     expect(ask("architecture: single").notModelled).toContain(left);
     expect(ask(patched("single")).notModelled).not.toContain(left);
@@ -238,26 +241,28 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
   });
 });
 
-describe("planned work of a pair that needs both nodes from 7 to 20 o'clock", () => {
+describe("maintenance of a pair that needs both nodes from 07:00 to 20:00", () => {
   const hours = Array.from({ length: 24 }, (_, hour) => (hour >= 7 && hour < 20 ? "100%" : "10%"));
   const pair = (work: string) =>
     patched("active-active\nnodes: 2\nservice: {demand: 160/s, capacityPerNode: 100/s, minimum: 90%}")
       .replace("every: {exponential: 100h}, takes: {exponential: 1h}", `every: 30d, ${work}`)
       .concat(`pattern: {hours: [${hours}]}\n`);
 
-  it("is an outage when it meets them, and none in quiet hours unless it lasts longer than those", {
+  it("is an outage in busy hours, and none in quiet hours unless it outlasts them", {
     tags: "deep",
   }, () => {
     const yearly = (hours: number) => (2 * YEAR) / (720 + 2 * hours);
     expectCovered(ask(pair("takes: 30min"), simulated).planned, yearly(0.5) * 0.5 * (13 / 24) * HOUR);
     expect(ask(pair("takes: 30min, quiet: true"), simulated).planned.mean).toBeNull();
     const long = ask(pair("takes: 15h, quiet: true"), simulated);
-    // From 20 o'clock on; at 7 it is an outage of four hours, node by node.
+    // Work starts at 20:00, and at 07:00 it becomes a four-hour outage, for each node in turn.
     expectCovered(long.planned, yearly(15) * 4 * HOUR);
     expectCovered(long.outagesPerYear, yearly(15));
   });
 
-  it("needs to know the hours, and says that a chain does not keep them", { tags: "deep" }, () => {
+  it("needs an hourly pattern for quiet hours, and warns that a Markov chain does not keep them", {
+    tags: "deep",
+  }, () => {
     const found = (text: string) => problems(text).join("\n");
     expect(found("architecture: single\nmaintenance: [{kind: patching, quiet: true}]")).toMatch(/quiet.*pattern/);
     expect(found(pair("rolling: false, quiet: true"))).toContain("everything stops at once");
@@ -265,7 +270,7 @@ describe("planned work of a pair that needs both nodes from 7 to 20 o'clock", ()
   });
 });
 
-describe("replacement at an age or at failure", () => {
+describe("age replacement", () => {
   const replaced = (life: string, every: string) => `architecture: single
 node: {failures: {disk: {life: ${life}, repair: {exponential: 10h}}}}
 detection: immediate
@@ -274,7 +279,7 @@ coverage: 100%
 maintenance: [{kind: replacement, every: ${every}, takes: {exponential: 1h}, replaces: [disk]}]
 `;
 
-  it("has the downtime of renewal theory: (1 h · R(T) + 10 h · (1 − R(T))) / ∫R", () => {
+  it("has the downtime that renewal theory gives: (1 h · R(T) + 10 h · (1 − R(T))) / ∫R", () => {
     // Weibull with shape 3 and a mean of 1000 h, replaced at 500 h; Γ(4/3) = 0.8929795115692493.
     const scale = 1000 / 0.8929795115692493;
     const survives = (age: number) => Math.exp(-((age / scale) ** 3));
@@ -286,18 +291,18 @@ maintenance: [{kind: replacement, every: ${every}, takes: {exponential: 1h}, rep
     const seen = ask(replaced("{weibull: {mean: 1000h, shape: 3}}", "500h"), simulated);
     expectCovered(seen.planned, (planned / cycle) * YEAR * HOUR);
     expectCovered(seen.unplanned, (unplanned / cycle) * YEAR * HOUR);
-    // What it is for: without it the disk fails once in 1010 h.
+    // The benefit: without replacement the disk fails once in 1010 h.
     expect(seen.unavailability.high).toBeLessThan(10 / 1010);
   });
 
-  it("is of no use to what does not age", () => {
+  it("does not help a component that does not age", () => {
     const { planned, unplanned } = ask(replaced("{exponential: 1000h}", "{exponential: 500h}"));
     expect(hoursAYear(planned)).toBeCloseTo((YEAR * (1 / 500)) / (1 + 1 / 500 + 10 / 1000), 6);
     expect(hoursAYear(unplanned)).toBeCloseTo((YEAR * (10 / 1000)) / (1 + 1 / 500 + 10 / 1000), 6);
   });
 });
 
-describe("a redundant part that can be replaced only while its node is down", () => {
+describe("a redundant component that can be replaced only while its node is down", () => {
   const [fails, comes, goesIn, repaired] = [1 / 1000, 1 / 20, 1, 1 / 10];
   const doubled = (design: string, takeover = "immediate") => `architecture: ${design}
 node:
@@ -312,8 +317,9 @@ coverage: 100%
 crews: unlimited
 `;
 
-  it("is a planned outage of one server, once the part is there, and a failure if the other one fails before", () => {
-    // Of the time with both disks: that with one, that in which the new one goes in, that after the second has failed.
+  it("is a planned outage of a single server once the part arrives, and a failure if the other one fails first", () => {
+    // Relative to the time with both disks: the time with one, the time to install the new one, and the time after the
+    // second has failed.
     const one = (2 * fails) / (fails + comes);
     const [planned, unplanned] = [(one * comes) / goesIn, (one * fails) / repaired];
     const whole = 1 + one + planned + unplanned;
@@ -326,11 +332,11 @@ crews: unlimited
     expectCovered(seen.unplanned, exact.unplanned.mean!);
   });
 
-  it("moves the service of a pair when it befalls the one that serves, and waits while the other one is away", {
+  it("moves a pair's service if it hits the active node, and waits while the other node is down", {
     tags: "deep",
   }, () => {
     const rare = (text: string) => text.replaceAll("1000h", "100000h");
-    // Two disks of the one that serves; all else is so seldom that it does not count.
+    // Only the active node's two disks count; everything else is negligible.
     const moves = (YEAR * 2) / 100_000;
     const exact = ask(rare(doubled("active-passive\nnodes: 2", "{exponential: 1min}")));
     expect(exact.outagesPerYear.mean! / moves).toBeCloseTo(1, 2);
@@ -340,20 +346,21 @@ crews: unlimited
         ask(rare(doubled("active-passive\nnodes: 2", "{exponential: 1min}")), { ...simulated, method }).planned,
         moves * 60,
       );
-    // Where one of two is enough, none of it is an outage: at no time are both taken down.
+    // If one of two nodes is enough there is no outage, because both are never taken down together.
     expect(ask(doubled("active-active\nnodes: 2\nservice: {need: 1}")).planned.mean).toBeLessThan(1e-6);
   });
 
-  it("leaves parts alone that work: each disk is replaced after a life of its own", () => {
+  it("leaves working components alone, so each disk is replaced after its own lifetime", () => {
     const text = doubled("single")
       .replace("{exponential: 1000h}", "{weibull: {mean: 1000h, shape: 3}}")
       .replace("{exponential: 20h}", "1min")
       .replace("{exponential: 1h}", "1min");
-    // Were both new each time, it would be once in the shorter of two lives: 1000 h / 2^(1/3), not in half of one.
+    // If both were renewed each time, the interval would be the shorter of two lifetimes, 1000 h / 2^(1/3), rather than
+    // half of one.
     expectCovered(ask(text, simulated).outagesPerYear, (2 * YEAR) / (1000 + 3 / 60));
   });
 
-  it("is refused where every part is needed", () => {
+  it("is rejected if every component is needed", () => {
     const found = problems(
       "architecture: single\nnode: {failures: {hardware: {parts: {count: 2, need: 2, nodeDown: 1h}}}}",
     );

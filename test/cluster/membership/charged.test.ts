@@ -6,7 +6,7 @@ import { masterKey } from "../../../src/kernel/random/streams.js";
 import { Simulation } from "../../../src/solvers/simulation/simulation.js";
 import { type Draft, drafts, scenarioOf, specOf } from "./plants.js";
 
-/** Nobody counts votes or switches anybody off, so that each room goes on by itself. */
+/** Removes quorum and fencing from a draft, so that each room keeps serving on its own. */
 const everybodyActs = (draft: Draft): Draft => ({
   ...draft,
   architecture: draft.architecture === "quorum" ? "active-passive" : draft.architecture,
@@ -14,7 +14,7 @@ const everybodyActs = (draft: Draft): Draft => ({
   fencing: null,
 });
 
-it("a service that anybody serves is up, and each second of downtime is charged once, however many write and meet again", {
+it("a service is up if any node serves it, and each second of downtime is attributed once, even with several writers", {
   tags: "deep",
 }, () => {
   fc.assert(

@@ -4,14 +4,17 @@ import { Simulation } from "../../../src/solvers/simulation/simulation.js";
 import { designOf } from "../../../src/study/answer.js";
 import { scenario } from "../../scenario/catalogue.js";
 
-/** The model of a scenario's text. */
+/** Builds the model of a scenario's text. */
 export function modelOf(text: string): ClusterModel {
   const fitted = designOf(scenario(text));
   if (!("design" in fitted)) throw new Error(JSON.stringify(fitted));
   return fitted.design.model as ClusterModel;
 }
 
-/** Mean of each level over `batches` stretches of `seconds` of one long run, and its standard error; the first stretch is left out. */
+/**
+ * Estimates the mean and standard error of each reward by batch means, over `batches` batches of `seconds` in one long
+ * run. A first batch is discarded as warm-up.
+ */
 export function longRun(model: ClusterModel, seconds: number, batches: number, seed = "long run") {
   const simulation = new Simulation(model, masterKey(seed));
   const levels = new Float64Array(model.levels.length);

@@ -6,7 +6,7 @@ import { enumerate } from "../../../src/solvers/markov/stateSpace/enumerate.js";
 import { Simulation } from "../../../src/solvers/simulation/simulation.js";
 import { modelOf, solve, votersText } from "./voters.js";
 
-/** A cluster that is never repaired: it is down from the moment when it loses quorum. */
+/** Builds a cluster that is never repaired, so that it stays down once it loses quorum. */
 const dying = (nodes: number, witness: boolean, detection: string): ClusterModel =>
   modelOf(`architecture: active-passive
 nodes: ${nodes}
@@ -18,7 +18,7 @@ coverage: 100%
 quorum: {policy: dynamic, stop: immediate${witness ? ", witness: {life: {exponential: 1000000000000h}, repair: 1s}" : ""}}
 `);
 
-/** Probability of being up after these steps, one after another, of a chain begun with everything new. */
+/** Returns the probability of being up after these activities in sequence, starting from the chain's initial state. */
 function upAfter(chain: Chain, steps: readonly string[]): number {
   const down = levelVector(chain, 0);
   let share = new Map([[0, 1]]);
@@ -40,13 +40,13 @@ function upAfter(chain: Chain, steps: readonly string[]): number {
   return [...share].reduce((sum, [state, probability]) => sum + (down[state] === 0 ? probability : 0), 0);
 }
 
-/** Of those that are up after the first loss, how many are after the second: one that was down stays so. */
+/** Returns the probability of being up after the second loss, given that the cluster was up after the first. */
 function another(chain: Chain): number {
   const first = upAfter(chain, ["fail"]);
   return first === 0 ? 0 : upAfter(chain, ["fail", "fail"]) / first;
 }
 
-/** The share of runs that are up after so many activities. */
+/** Returns the fraction of runs that are up after the given number of activities. */
 function simulatedUp(model: ClusterModel, events: number, runs: number): number {
   const simulation = new Simulation(model, masterKey("dynamic"));
   const levels = new Float64Array(model.levels.length);
@@ -64,7 +64,7 @@ const RUNS = 400;
 const within = (share: number, exact: number): boolean =>
   Math.abs(share - exact) <= 3.5 * Math.sqrt((exact * (1 - exact)) / RUNS);
 
-describe('the table of Microsoft\'s "Understanding cluster and pool quorum", played by a cluster', () => {
+describe('the cluster model reproduces the table in Microsoft\\\'s "Understanding cluster and pool quorum"', () => {
   it.each([
     [2, false, 0.5, 0, 0],
     [2, true, 1, 0, 0],
@@ -81,17 +81,17 @@ describe('the table of Microsoft\'s "Understanding cluster and pool quorum", pla
     expect(another(chain)).toBeCloseTo(then, 12);
     expect(within(simulatedUp(apart, 1, RUNS), one)).toBe(true);
     expect(within(simulatedUp(apart, 2, RUNS), one * then)).toBe(true);
-    // Two fail before either is noticed: one regroup leaves both out.
+    // Two nodes fail before either is detected, and one regroup excludes both.
     const together = enumerate(dying(nodes, witness, "{exponential: 1h}"));
     expect(upAfter(together, ["fail", "fail", "detect", "detect"])).toBeCloseTo(two, 12);
   });
 });
 
-describe("dynamic quorum in the years", () => {
+describe("dynamic quorum in the long run", () => {
   const dynamic = "quorum: {policy: dynamic, stop: {exponential: 5min}}\n";
   const witness = "witness: {life: 200h, repair: {exponential: 10h}, rack: r0}";
 
-  it("of a pair with a witness leaves the last vote with whoever was left: a chain of four states by hand", () => {
+  it("leaves the last vote of a pair with a witness with the survivor, as a hand-built chain of four states does", () => {
     const text = `architecture: active-passive
 nodes: 2
 node: {failures: {hardware: {life: 100h, repair: {exponential: 8h}}}}
@@ -101,7 +101,8 @@ takeover: immediate
 coverage: 100%
 quorum: {policy: dynamic, stop: immediate, witness: {life: {exponential: 1000000000000h}, repair: 1s}}
 `;
-    // Nodes up: 2, 1 (the only member), 0, or the one that is no member (w), which may not start before the member is back.
+    // The states are 2 nodes up, 1 (the only member), 0, and only the non-member up, which may not start before the
+    // member returns.
     const [fail, repair] = [1 / 100, 1 / 8];
     const leaving = 2 * repair - (fail * repair) / (repair + fail);
     const none = (2 * fail) / (repair * (leaving / fail + repair / (repair + fail)));
@@ -111,14 +112,14 @@ quorum: {policy: dynamic, stop: immediate, witness: {life: {exponential: 1000000
     expect(solve(text).down! / down).toBeCloseTo(1, 9);
   });
 
-  it("goes on with fewer nodes than a majority does", () => {
+  it("survives with fewer nodes than a majority quorum", () => {
     const majority = solve(votersText([4], "quorum: {policy: majority, stop: immediate}"));
     const follows = solve(votersText([4], "quorum: {policy: dynamic, stop: immediate}"));
     expect(follows.down).toBeLessThan(majority.down! / 2);
   });
 
   it.each([[dynamic], [`quorum: {policy: dynamic, stop: {exponential: 5min}, ${witness}}\n`]])(
-    "never lets two groups go on: %s",
+    "never lets two groups serve: %s",
     (quorum) => {
       const fencing = "fencing: {action: {exponential: 30min}, success: 100%}\n";
       expect(solve(votersText([1, 2], quorum + fencing)).twoWriters).toBe(0);

@@ -7,15 +7,19 @@ function answered(text: string, ask: Partial<Ask>) {
   return evaluateLongRun(text, ask);
 }
 
-/** A pair in two rooms, all laws exponential; clauses say who may go on when the line is cut. */
+/**
+ * Returns a scenario of two nodes in two rooms, with exponential times. `clauses` say which may serve when the link is
+ * cut.
+ */
 const pair = (life: string, clauses: string) =>
   `architecture: active-passive\nnodes: 2\nnode: {failures: {hw: {life: ${life}, repair: {exponential: 8h}}}}
 detection: {exponential: 10s}\ntakeover: {exponential: 30s}\ncoverage: 100%
 network: {racks: [{name: l, nodes: 1}, {name: r, nodes: 1}], link: {life: ${life}, repair: {exponential: 2h}}, resync: {exponential: 10min}}\n${clauses}`;
 const covers = ({ low, high }: Estimate, exact: Estimate) => low <= exact.mean! && exact.mean! <= high;
 
-describe("where a rule favours one of two nodes", () => {
-  // ffsplit gives the device's vote to the side with the lowest node: the second node serves on only while the line holds.
+describe("a quorum rule that favors one of two nodes", () => {
+  // ffsplit gives the device's vote to the side with the lowest node, so the second node serves only while the link is
+  // up.
   const device = "{algorithm: ffsplit, kind: cloud, life: 100y, repair: {exponential: 1h}}";
   const witness = `quorum: {policy: votequorum, device: ${device}, stop: {exponential: 60s}}\n`;
   const text = pair("4y", witness);
@@ -24,16 +28,17 @@ describe("where a rule favours one of two nodes", () => {
     exact = answered(text, { method: "exact" });
   });
 
-  it("who serves at first is forgotten before the long run: outages, and what a cut line costs, are those of the chain", {
+  it("forgets the initial primary in the long run: outages and downtime from link faults match the Markov chain", {
     tags: "deep",
   }, () => {
     const crude = answered(text, { method: "crude", replications: 10_000, level: 0.999 });
     expect(covers(crude.outagesPerYear, exact.outagesPerYear)).toBe(true);
-    // Downtime begun by nodes rests on the few times when both are down: too few here for an interval.
+    // Downtime caused by nodes depends on the rare times when both are down, which are too few here for a confidence
+    // interval.
     expect(covers(crude.downtimeByOrigin.link!, exact.downtimeByOrigin.link!)).toBe(true);
   });
 
-  it("all well is not as good as new, so the accelerated reading tells no first outage and no mission", {
+  it("has no single healthy state, so rare-event simulation reports no MTTF and no mission", {
     tags: "deep",
   }, () => {
     const accelerated = answered(text, { method: "accelerated", level: 0.999 });
@@ -42,10 +47,10 @@ describe("where a rule favours one of two nodes", () => {
   });
 });
 
-it("split-brains are as many in the accelerated reading as in the chain, in number and in seconds", {
+it("rare-event simulation matches the Markov chain on the number and duration of split-brains", {
   tags: "deep",
 }, () => {
-  // The line is cut seldom: what happens often an accelerated simulation leaves to an ordinary one.
+  // The link rarely fails, because rare-event simulation leaves frequent events to plain Monte Carlo.
   const text = pair("1y", "").replace("link: {life: 1y", "link: {life: 300y");
   const exact = answered(text, { method: "exact" });
   const accelerated = answered(text, { method: "accelerated", level: 0.999 });

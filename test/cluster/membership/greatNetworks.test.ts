@@ -8,7 +8,7 @@ import { meanInterval } from "../../../src/kernel/statistics/means/mean.js";
 import { Simulation } from "../../../src/solvers/simulation/simulation.js";
 import { modelOf } from "./designed.js";
 
-it("a few of 10,000 are found by a few looks, and by more where nobody told of them", () => {
+it("finds a few tracked members among 10,000 in a few checks, and untracked ones by a scan", () => {
   const so = new Set([9000, 7000]);
   let looks = 0;
   const few = new Few(10_000, (one) => ++looks > 0 && so.has(one));
@@ -19,7 +19,7 @@ it("a few of 10,000 are found by a few looks, and by more where nobody told of t
   expect(few.all(2)).toEqual([8000, 9000]);
 });
 
-it("of 10,000 nodes those serve that are up and whose card is", { tags: "deep" }, () => {
+it("of 10,000 nodes, those serve that are up and have a working NIC", { tags: "deep" }, () => {
   const model = modelOf(`architecture: active-active
 nodes: 10000
 service: {need: 9000}
@@ -28,7 +28,7 @@ network: {nic: {life: {exponential: 199900h}, repair: {exponential: 100h}}, resy
 ${SERVERS}`) as ClusterModel;
   const simulation = new Simulation(model, masterKey("1"));
   simulation.reset(0);
-  // After three repairs of a card next to nothing is left of the last look.
+  // Samples are three NIC repair times apart, so they are nearly independent.
   const missing = times(40, (look) => {
     while (simulation.due < (look + 2) * 300 * 3600) simulation.step();
     return 10_000 - simulation.world.nodes.count[Role.ACTIVE]!;

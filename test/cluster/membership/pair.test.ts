@@ -10,10 +10,13 @@ const HOUR = 3600;
 const perHour = (rate: number) => exponential({ mean: HOUR / rate });
 const now = immediate();
 
-/** Rates per hour: a node fails, is repaired; the link is cut, mends; a takeover; data are reconciled; a shot that kills; a boot. */
+/**
+ * Rates per hour of node failure and repair, link failure and repair, failover, reconciliation, a fence action, the
+ * head start and a reboot.
+ */
 const RATES = { fail: 0.01, repair: 0.25, cut: 0.05, mend: 0.5, take: 3, resync: 0.8, shot: 2, head: 0.7, boot: 4 };
 
-/** Two nodes and a link, neither quorum nor anything else to keep them apart. */
+/** Returns the spec of two nodes and a link, without quorum or fencing. */
 const pair = (more: Partial<ClusterSpec> = {}): ClusterSpec => ({
   nodes: 2,
   classes: [
@@ -53,7 +56,7 @@ const pair = (more: Partial<ClusterSpec> = {}): ClusterSpec => ({
 
 type Edges = readonly (readonly [from: string, to: string, rate: number])[];
 
-/** Long-run shares of a chain written out by hand, by plain elimination. */
+/** Returns the steady-state probabilities of a hand-built chain, by Gaussian elimination. */
 function shares(edges: Edges): Map<string, number> {
   const names = [...new Set(edges.map(([from]) => from))];
   const n = names.length;
@@ -76,15 +79,16 @@ function shares(edges: Edges): Map<string, number> {
   return new Map(names.map((name, i) => [name, rows[i][n] / rows[i][i]]));
 }
 
-/** What an edge adds to the balance of state `into` for each unit of state `of`. */
+/** Returns what an edge adds to the balance equation of state `into`, per unit probability of state `of`. */
 function flow(from: string, to: string, rate: number, of: string, into: string): number {
   if (from !== of || from === to) return 0;
   return (into === to ? rate : 0) - (into === from ? rate : 0);
 }
 
 /**
- * Link up: both up (2), one up (1), taking over with the other down (t1) or idle (t2), reconciling likewise (r1, r2), none (0).
- * Cut: each node serves (S), takes over (T), reconciles (R) or is down (D), in no order.
+ * Returns the edges of the chain. With the link up: both nodes up (2), one up (1), failing over with the other down
+ * (t1) or idle (t2), reconciling likewise (r1, r2), none up (0). With the link down, each node serves (S), takes over
+ * (T), reconciles (R) or is down (D), in no order.
  */
 function neither(): Edges {
   const { fail: l, repair: m, cut: c, mend: e, take: t, resync: r } = RATES;
@@ -147,22 +151,22 @@ describe("a pair with neither quorum nor fencing", () => {
   const all = shares(neither());
   const figures = solve(pair());
 
-  it("is down as long as a chain written out by hand says", () => {
+  it("has the downtime of a hand-built chain", () => {
     expect(figures.unavailability.mean! / (1 - sum(all, UP))).toBeCloseTo(1, 9);
   });
 
-  it("has two writers as long, and as often", () => {
+  it("has that chain's split-brain duration and frequency", () => {
     expect(figures.splitBrain.secondsPerYear.mean! / (all.get("SS")! * YEAR_HOURS * HOUR)).toBeCloseTo(1, 9);
     expect(figures.splitBrain.incidentsPerYear.mean! / (all.get("ST")! * RATES.take * YEAR_HOURS)).toBeCloseTo(1, 9);
   });
 
-  it("reconciles its data as long, which is time in the phase storage", () => {
+  it("has that chain's reconciliation time, attributed to the storage phase", () => {
     const reconciling = sum(all, ["r1", "r2", "RD"]) * YEAR_HOURS * HOUR;
     expect(figures.downtimeByPhase.storage.mean! / reconciling).toBeCloseTo(1, 9);
   });
 });
 
-describe("a pair that fences", () => {
+describe("a pair with fencing", () => {
   const fencing = {
     delay: now,
     delayIfServing: perHour(RATES.head),
@@ -174,27 +178,29 @@ describe("a pair that fences", () => {
     failsWith: [],
   };
 
-  it("never has two writers, and the serving node wins the race when it alone shoots at once", { tags: "deep" }, () => {
+  it("never has two writers, and the serving node wins the fence race if only it fences without delay", {
+    tags: "deep",
+  }, () => {
     const { splitBrain, downtimeByOrigin } = solve(pair({ fencing }));
     expect(splitBrain.secondsPerYear.mean).toBe(0);
     expect(downtimeByOrigin.link).toBeUndefined();
   });
 
-  it("may shoot both nodes dead when neither has a head start and shots take their time", { tags: "deep" }, () => {
+  it("may fence both nodes if neither has a head start and fence actions take time", { tags: "deep" }, () => {
     const both = { ...fencing, delayIfServing: now, action: perHour(RATES.shot) };
     const { downtimeByOrigin } = solve(pair({ fencing: both }));
     const headStart = solve(pair({ fencing: { ...both, delayIfServing: perHour(0.001) } })).downtimeByOrigin;
     expect(downtimeByOrigin.link!.mean! / headStart.link!.mean!).toBeGreaterThan(2);
   });
 
-  it("of two that both serve, the one switched off serves again when it has booted", () => {
+  it("in active-active lets the fenced node serve again after it reboots", () => {
     const shot = { ...fencing, delayIfServing: now };
     const { model } = activeActive.design(pair({ fencing: shot, need: 1 }));
-    // Were a shot the end of a node, both would be lost for good.
+    // If fencing were permanent, both nodes would eventually be lost.
     expect(exactFigures(model, HOUR).unavailability.mean!).toBeLessThan(0.5);
   });
 
-  it("does not fail over when the fence device lost its power with the node, until a person has made sure", () => {
+  it("waits for an operator if the fence device lost power with the node", () => {
     const reliable = solve(pair({ fencing, network: undefined }));
     const shared = solve(
       pair({ fencing: { ...fencing, failsWith: ["hardware"], confirm: perHour(1) }, network: undefined }),

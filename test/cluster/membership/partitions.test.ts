@@ -14,20 +14,20 @@ const times = `takeover: ${law(0.3)}\ncoverage: 100%\nmanualRecovery: 1h\n`;
 const fencing = `fencing: {action: ${law(0.2)}, success: 80%, attempts: 1, confirm: ${law(2)}, reboot: ${law(0.5)}}\n`;
 const majority = "quorum: {policy: majority, stop: immediate}\n";
 
-/** A cluster with one partition, or with another network. */
+/** Returns a scenario with the given architecture and network. */
 const cluster = (head: string, network: string, more = "") =>
   `architecture: ${head}\n${nodes}${times}network: {${network}, detection: ${law(0.1)}, resync: ${law(1)}}\n${more}`;
 const partition = (kind: PartitionKind, who = "") =>
   `partitions: [{kind: ${kind}${who}, life: {exponential: 50h}, repair: ${law(4)}}]`;
 
-/** Levels and causes in the long run of the chain. */
+/** Returns the steady-state mean of each reward and downtime cause of the chain. */
 function solved(model: ClusterModel): Map<string, number> {
   const chain = enumerate(model, { maxStates: 20_000 });
   const pi = steadyState(chain);
   return new Map(chain.levelNames.map((name, at) => [name, longRunMean(pi, levelVector(chain, at))]));
 }
 
-describe("a partition of two rooms by law", () => {
+describe("a random partition between two rooms", () => {
   const rooms = "racks: [{name: here, nodes: 2}, {name: there, nodes: 1}]";
   const never = "link: {life: {exponential: 1000000000y}, repair: immediate}";
   const cases = [
@@ -38,11 +38,11 @@ describe("a partition of two rooms by law", () => {
     ["active-active\nnodes: 3\nservice: {need: 2}", majority],
   ] as const;
 
-  it.each(cases)("is to the figures what a line is that fails as often: %s %s", (head, policy) => {
+  it.each(cases)("gives the same metrics as a link that fails as often: %s %s", (head, policy) => {
     const line = solved(
       modelOf(cluster(head, `${rooms}, link: {life: {exponential: 50h}, repair: ${law(4)}}`, policy)),
     );
-    // One-way cuts as much: who is not heard is in no group with those who do not hear it.
+    // A one-way partition has the same effect, because a group needs communication in both directions.
     for (const [kind, who] of [
       ["split", ", between: [here, there]"],
       ["split", ", nodes: [node-1, node-2]"],
@@ -58,7 +58,7 @@ describe("a partition of two rooms by law", () => {
   });
 });
 
-describe("partitions of every kind by law", { tags: "deep" }, () => {
+describe("random partitions of every kind", { tags: "deep" }, () => {
   const who: Partial<Record<PartitionKind, string>> = { split: ", nodes: [node-2]", "one-way": ", nodes: [node-1]" };
   const heads = [
     ["quorum\nnodes: 4", ""],
@@ -70,7 +70,7 @@ describe("partitions of every kind by law", { tags: "deep" }, () => {
     ({ kind, head }) => kind !== "ring" || head.includes("4"),
   );
 
-  it.each(cases)("$kind: a long run shows what the chain says: $head $policy", ({ kind, head, policy }) => {
+  it.each(cases)("$kind: a long simulation matches the Markov chain: $head $policy", ({ kind, head, policy }) => {
     const model = modelOf(cluster(head, partition(kind, who[kind]), policy));
     const exact = solved(model);
     const { of } = longRun(model, 500 * HOUR, 60);
@@ -82,7 +82,7 @@ describe("partitions of every kind by law", { tags: "deep" }, () => {
   });
 });
 
-it("what is rare is seen by the accelerated reading too", () => {
+it("rare-event simulation matches the Markov chain for a rare partition", () => {
   const rare = `node: {failures: {hardware: {life: 2000h, detection: immediate, repair: ${law(4)}, crew: false}}}\n`;
   const head = `architecture: quorum\nnodes: 3\n${rare}takeover: immediate\ncoverage: 100%\n`;
   const one = `{kind: one, life: {exponential: 3000h}, repair: ${law(4)}}`;
@@ -99,8 +99,8 @@ it("what is rare is seen by the accelerated reading too", () => {
   expect(high / low).toBeLessThan(2);
 });
 
-describe("who hears whom", () => {
-  it("in a split, nobody across; one way, the first side hears and is not heard; what is not concerned hears all", () => {
+describe("which messages a partition blocks", () => {
+  it("a split blocks both directions, a one-way partition blocks one, and unaffected nodes reach all", () => {
     for (const kind of ["split", "bridge", "one", "majority"] as const) {
       const heard = [cuts(kind, 1, 2, 5), cuts(kind, 2, 1, 5), cuts(kind, 1, 1, 5), cuts(kind, 0, 2, 5)];
       expect(heard).toEqual([true, true, false, false]);
@@ -112,7 +112,7 @@ describe("who hears whom", () => {
     ]);
   });
 
-  it("on a ring of five each hears three, itself counted, and every three are others", () => {
+  it("on a ring of five, each node hears a different set of three, including itself", () => {
     const heard = [1, 2, 3, 4, 5].map((a) => [1, 2, 3, 4, 5].filter((b) => !cuts("ring", b, a, 5)).join());
     expect(heard).toEqual(["1,2,5", "1,2,3", "2,3,4", "3,4,5", "1,4,5"]);
   });

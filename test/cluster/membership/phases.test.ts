@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { simulate, solve } from "../../../src/index.js";
 
-it("a quorum that nobody keeps waiting is down only for want of quorum, though a member's failure was not seen", () => {
+it("a quorum cluster with immediate failover is down only for lack of quorum, even with undetected failures", () => {
   const text = `
 architecture: quorum
 nodes: 3

@@ -10,14 +10,17 @@ import { exponential } from "../../../src/kernel/distributions/exponential.js";
 import { immediate } from "../../../src/kernel/distributions/immediate.js";
 import type { Law } from "../../../src/kernel/distributions/law.js";
 
-/** A cluster of nodes in racks as data that prints and shrinks; hours, 0 = at once. Written out as a scenario by `scenarioOf`. */
+/**
+ * A cluster of nodes in racks, as plain data that fast-check can print and shrink. Times are in hours, and 0 is
+ * immediate. `draftToScenario` writes it as a scenario.
+ */
 export interface Draft {
   readonly architecture: "active-passive" | "n+m" | "active-active" | "quorum";
   readonly racks: readonly number[];
   readonly links: readonly (readonly [number, number])[];
   readonly rings: number;
   readonly wires: { readonly link: number; readonly switch: number; readonly nic: number; readonly repair: number };
-  /** A partition by law, and living nodes taken for dead; null = there is none. */
+  /** A random partition and false suspicion, or null for none. */
   readonly partition: { readonly kind: PartitionKind; readonly life: number; readonly repair: number } | null;
   readonly suspicion: { readonly until: number; readonly heard: number } | null;
   readonly life: number;
@@ -29,7 +32,7 @@ export interface Draft {
   readonly repair: number;
   readonly quorum: {
     readonly policy: "majority" | "votequorum" | "dynamic" | "none";
-    /** What of corosync's options is on, where it counts. */
+    /** The Corosync options to enable under the votequorum policy. */
     readonly options: Options;
     readonly noQuorumPolicy: "stop" | "freeze";
     readonly stop: number;
@@ -41,7 +44,7 @@ export interface Draft {
     readonly action: number;
     readonly success: number;
     readonly attempts: number;
-    /** 0 = a fence device; else the time of a watchdog instead. */
+    /** The watchdog timeout, or 0 for a fence device. */
     readonly watchdog: number;
   } | null;
   readonly seed: number;
@@ -54,7 +57,7 @@ const delay = fc.constantFrom(0, 0.01, 0.3, 2);
 const window = exponential({ mean: 600 });
 const DEVICE = { life: hours(20), repair: hours(5) };
 
-/** Options of corosync, as a specification and as text. */
+/** Corosync options, each as a spec and as scenario text. */
 const OPTIONS = {
   plain: [{ window }, ""],
   "waits for all": [{ window, waitForAll: true }, ", waitForAll: true"],
@@ -75,7 +78,7 @@ const OPTIONS = {
 } as const satisfies Record<string, readonly [VotequorumSpec, string]>;
 type Options = keyof typeof OPTIONS;
 
-/** Any cluster of at most eight nodes in which faults come thick and fast. */
+/** Generates small clusters with very frequent faults. */
 export const drafts: Arbitrary<Draft> = fc
   .record({
     architecture: fc.constantFrom("active-passive", "n+m", "active-active", "quorum"),
@@ -128,13 +131,16 @@ export const drafts: Arbitrary<Draft> = fc
   .map((draft) => (draft.partition && !fits(draft.partition.kind, draft.racks) ? { ...draft, partition: null } : draft))
   .map((draft) => ({ ...draft, ...meaningful(draft) }));
 
-/** Rings and bare majorities take some nodes. */
+/** Returns whether there are enough nodes for this kind of partition. */
 function fits(kind: PartitionKind, racks: readonly number[]): boolean {
   const nodes = racks.reduce((sum, n) => sum + n, 0);
   return nodes >= (kind === "ring" ? 4 : kind === "majority" || kind === "bridge" ? 3 : 2);
 }
 
-/** The policy as it can be: two_node is for two, watchdogs need quorum, and where every write needs a majority nothing else counts. */
+/**
+ * Makes the policy valid: two_node needs two nodes, watchdogs need quorum, and the quorum architecture uses a plain
+ * majority.
+ */
 function meaningful({ architecture, racks, quorum, fencing }: Draft): Pick<Draft, "quorum" | "fencing"> {
   const pair = racks.reduce((sum, n) => sum + n, 0) === 2;
   const options = quorum.options === "two node" && !pair ? "plain" : quorum.options;
@@ -145,7 +151,7 @@ function meaningful({ architecture, racks, quorum, fencing }: Draft): Pick<Draft
   };
 }
 
-/** The specification of a draft; a wire whose life is 0 is one that never fails. */
+/** Builds the cluster spec of a draft. A network element with a lifetime of 0 never fails. */
 export function specOf(draft: Draft): ClusterSpec {
   const { racks, quorum, fencing } = draft;
   const nodes = racks.reduce((sum, n) => sum + n, 0);
@@ -188,7 +194,7 @@ function networkOf({ racks, links, rings, wires, notice, partition, suspicion }:
   };
 }
 
-/** Of a split and one way the first node against the others, of a bridge the middle one. */
+/** Builds a partition. A split or one-way partition isolates the first node, and a bridge uses the middle one. */
 function partitionOf({ kind, life, repair }: NonNullable<Draft["partition"]>, racks: readonly number[]): PartitionSpec {
   const written = { kind, nodes: kind === "split" || kind === "one-way" ? ["node-1"] : undefined };
   const named = racks.map((nodes, i) => ({ name: `r${i}`, nodes }));
@@ -214,7 +220,7 @@ function quorumOf({ policy, noQuorumPolicy, stop, tieBreaker, witness }: Draft["
   };
 }
 
-/** Corosync has a device where others have a witness, and breaks ties by node. */
+/** Builds a votequorum spec, which has a quorum device instead of a witness and breaks ties by node. */
 function votequorumOf(quorum: Draft["quorum"], nodes: number): QuorumSpec {
   const [votequorum] = OPTIONS[quorum.options];
   const witness = { ...DEVICE, votes: Math.max(1, nodes - 1), grants: "largest" as const };
@@ -239,7 +245,7 @@ function fencingOf({ delay, action, success, attempts, watchdog }: NonNullable<D
   };
 }
 
-/** A draft as a scenario that can be run, for the story of a counterexample. */
+/** Writes a draft as a runnable scenario, to trace a counterexample. */
 export function scenarioOf(draft: Draft): string {
   const { racks, links, wires, quorum, fencing, partition, suspicion } = draft;
   const law = (mean: number) => (mean === 0 ? "immediate" : `{exponential: ${mean}h}`);

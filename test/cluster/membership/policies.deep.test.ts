@@ -4,7 +4,7 @@ import { standardErrorsApart, votersText } from "./voters.js";
 
 const FENCING = "fencing: {action: {exponential: 30min}, delay: {exponential: 20min}, success: 100%}\n";
 
-describe("a quorum that remembers", () => {
+describe("a history-dependent quorum policy", () => {
   it.each([
     [
       "dynamic quorum with a witness",
@@ -28,7 +28,7 @@ describe("a quorum that remembers", () => {
       [1, 1],
       "{policy: votequorum, stop: immediate, device: {algorithm: lms, life: 100h, repair: {exponential: 10h}}}",
     ],
-  ])("is simulated as it is solved: %s", (_, racks, quorum) => {
+  ])("gives the same result in simulation and in the Markov chain: %s", (_, racks, quorum) => {
     expect(standardErrorsApart(votersText(racks as number[], `quorum: ${quorum}`))).toBeLessThan(3.5);
   });
 });

@@ -18,10 +18,10 @@ const head = (architecture: string, loss: string, more = "") =>
   `network: {loss: ${loss}}\n${more}`;
 const reliable = "quorum: {policy: majority, stop: 1s}\nfencing: {action: 2s, success: 100%, reboot: 20s}\n";
 
-/** The same plant, its heartbeats played one by one. */
+/** Returns the model of the same cluster with individually simulated heartbeats. */
 const played = (model: ClusterModel) => drillModel(model.cluster.plant, { strikes: [], heartbeats: beats });
 
-describe("nodes taken for dead in the years as heartbeat by heartbeat", { tags: "deep" }, () => {
+describe("false suspicion in the long-run model matches individually simulated heartbeats", { tags: "deep" }, () => {
   const cases = [
     ["active-passive\nnodes: 2", "30%", ""],
     ["active-passive\nnodes: 3", "20%", reliable],
@@ -45,16 +45,17 @@ describe("nodes taken for dead in the years as heartbeat by heartbeat", { tags: 
   });
 });
 
-it("a lone leader is deposed as often as its heartbeats are lost three in a row, and that long it takes to elect another", () => {
+it("a leader is deposed whenever three of its heartbeats in a row are lost, for the duration of an election", () => {
   const text = head("quorum\nnodes: 3", "20%").replace("life: 1y", "life: 1000000y");
   const model = modelOf(text);
   const { mean, error } = longRun(model, 20_000, 60).of("down");
-  // Of the three the leader counts: one election of 2 s in E[N] + 2 s, E[N] = (1 − p³)/(q p³) s. (A member may be taken for dead while it is elected.)
+  // Only the leader matters: one election of 2 s per E[N] + 2 s, with E[N] = (1 − p³)/(q p³) s. A member may also be
+  // suspected while it is being elected.
   const until = (1 - 0.008) / (0.8 * 0.008);
   expect(Math.abs(mean - 2 / (until + 2))).toBeLessThan(3.5 * error + 0.001);
 });
 
-it("the chain reads every time as exponential with the same mean, and a run in which it is agrees", () => {
+it("the Markov chain treats all times as exponential with the same mean, and matches a simulation that does too", () => {
   const text = head("active-passive\nnodes: 3", "20%", reliable.replaceAll(/(\d+s)/g, "{exponential: $1}"));
   const model = modelOf(text.replace("life: 1y", "life: 1000000y"));
   const chain = enumerate(model, { maxStates: 20_000 });
@@ -78,7 +79,7 @@ it("the chain reads every time as exponential with the same mean, and a run in w
   expect([level("twoWriters"), of("twoWriters").mean]).toEqual([0, 0]);
 });
 
-it("a suspicion once in ten thousand years, and much downtime after it, is met by the accelerated reading as it is solved", () => {
+it("rare-event simulation matches the Markov chain for a suspicion once in ten thousand years that causes long downtime", () => {
   const text = `architecture: active-passive\nnodes: 2\nnode: {failures: {hardware: {life: 100000h, repair: {exponential: 8h}}}}
 crews: 1\ndetection: {heartbeat: {every: 1s, misses: 6}}\ntakeover: immediate\ncoverage: 100%
 network: {loss: 1%, resync: {exponential: 1000h}}\n`;
@@ -95,7 +96,7 @@ network: {loss: 1%, resync: {exponential: 1000h}}\n`;
   expect(sample.doubts).toEqual([]);
 });
 
-it("the accelerated reading is not led astray by frequent suspicions", { tags: "deep" }, () => {
+it("rare-event simulation stays unbiased with frequent suspicions", { tags: "deep" }, () => {
   const text = head("active-passive\nnodes: 2", "1%", "fencing: {action: 2s, success: 100%, reboot: 20s}\n");
   const model = modelOf(text.replace("repair: 10min", "repair: {exponential: 10h}"));
   const what = { warmup: YEAR, horizon: 1, rto: Number.POSITIVE_INFINITY, rtoFrom: "disruption" } as const;
@@ -112,7 +113,7 @@ it("the accelerated reading is not led astray by frequent suspicions", { tags: "
   expect(mean - 3.5 * error).toBeLessThan(high);
 });
 
-it("a year of six nodes that lose one heartbeat a second in a hundred costs about a thousand activities, not 190 million", () => {
+it("a year of six nodes that lose 1% of their heartbeats takes about a thousand activities, not 190 million", () => {
   const text = head("n+1\nnodes: 6", "1%", reliable);
   const model = modelOf(text);
   const simulation = new Simulation(model, masterKey("six"));

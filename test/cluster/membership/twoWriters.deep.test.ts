@@ -12,7 +12,7 @@ import { type Draft, drafts, scenarioOf, specOf } from "./plants.js";
 
 const EVENTS = 40;
 
-/** How often in the first events of a run some service had two writers. */
+/** Returns after how many of a run's first events some service had two writers. */
 function timesSplit(draft: Draft, events = EVENTS): number {
   const model = architectureNamed(draft.architecture)!.design(specOf(draft)).model as ClusterModel;
   const simulation = new Simulation(model, masterKey(String(draft.seed)));
@@ -29,8 +29,8 @@ function timesSplit(draft: Draft, events = EVENTS): number {
 }
 
 /**
- * Active-active nodes write wherever they are until they are stopped, so theirs is a matter of stopping at once, and of one
- * group alone having quorum, which some of corosync's options leave to fencing.
+ * Makes an active-active draft safe. Its nodes write until they are stopped, so they must stop at once, and only one
+ * group may have quorum, which some Corosync options leave to fencing.
  */
 const stopsInTime = (draft: Draft): Draft =>
   draft.architecture === "active-active"
@@ -38,7 +38,7 @@ const stopsInTime = (draft: Draft): Draft =>
     : draft;
 
 describe("two writers", () => {
-  it("never occur with quorum and reliable fencing, over 10 000 topologies, faults and seeds", () => {
+  it("never occur with quorum and reliable fencing, over 10,000 topologies, faults and seeds", () => {
     fc.assert(
       fc.property(drafts.map(stopsInTime), (draft) => {
         const split = timesSplit(draft);
@@ -48,7 +48,7 @@ describe("two writers", () => {
     );
   }, 120_000);
 
-  it("occur in two nodes with neither, and are reported", () => {
+  it("occur and are reported for two nodes without quorum or fencing", () => {
     const pair: Draft = {
       ...fc.sample(drafts, { seed: 1, numRuns: 1 })[0]!,
       architecture: "active-passive",
@@ -68,7 +68,7 @@ describe("two writers", () => {
     expect(splitBrain.secondsPerYear.mean).toBeGreaterThan(1000);
   });
 
-  it("a counterexample is printed as a scenario that can be read", () => {
+  it("a counterexample is printed as a valid scenario", () => {
     for (const draft of fc.sample(drafts, { seed: 3, numRuns: 30 })) {
       const read = readScenario(scenarioOf(draft), "counterexample.yaml", catalogue);
       expect("problems" in read ? read.problems : []).toEqual([]);

@@ -10,7 +10,7 @@ import { Simulation } from "../../../src/solvers/simulation/simulation.js";
 import { modelOf } from "./designed.js";
 import { type Draft, drafts, scenarioOf, specOf } from "./plants.js";
 
-/** After every activity it forgets that the cluster is united, so that all nodes are looked at each time. */
+/** A mechanism that clears the converged flag after every activity, so that all nodes are evaluated each time. */
 const forgetful: ClusterPart = {
   name: "forgetful",
   build: () => ({
@@ -22,9 +22,9 @@ const forgetful: ClusterPart = {
 };
 
 interface Course {
-  /** After each event its time, the marks on the way, levels, causes of downtime, what every node does and which groups there are. */
+  /** Per event: its time, marks, rewards, downtime causes, node roles and groups. */
   readonly steps: readonly string[];
-  /** After how many of them the cluster was united. */
+  /** The number of events after which the cluster was converged. */
   readonly united: number;
 }
 
@@ -52,7 +52,7 @@ function courseOf(model: ClusterModel, seed: number, events: number): Course {
   return { steps, united };
 }
 
-/** More nodes than a chain could be made of, some with no quorum to ask for. */
+/** Generates clusters too large for a Markov chain, some without quorum. */
 const larger = fc.tuple(drafts, fc.constantFrom(1, 1, 5), fc.boolean()).map(([draft, times, asksNobody]): Draft => {
   const { architecture, quorum, fencing, racks, partition } = draft;
   const free = asksNobody && architecture !== "quorum" && !fencing?.watchdog;
@@ -67,8 +67,8 @@ const larger = fc.tuple(drafts, fc.constantFrom(1, 1, 5), fc.boolean()).map(([dr
   };
 });
 
-describe("a cluster in which only those who have turned are judged anew", () => {
-  it("goes the way of one in which all are, event by event, over 400 topologies, policies and seeds", {
+describe("reevaluating only the changed nodes", () => {
+  it("matches a full evaluation event by event, over 400 topologies, policies and seeds", {
     tags: "deep",
   }, () => {
     let [events, united] = [0, 0];
@@ -88,17 +88,17 @@ describe("a cluster in which only those who have turned are judged anew", () => 
       }),
       { seed: 2026, numRuns: 400 },
     );
-    // Both kinds of moments are seen, and with them the ways from one to the other.
+    // Both converged and unconverged states occur, and therefore the transitions between them.
     expect(united / events).toBeGreaterThan(0.1);
     expect(united / events).toBeLessThan(0.9);
   });
 });
 
-describe("a cluster of which some are nearly always cut off", () => {
+describe("a cluster in which some nodes are almost always cut off", () => {
   const designs = ["n+1", "n+m\nservice: {spares: 6}", "active-active\nservice: {need: 20}", "quorum"];
   const texts = designs.flatMap((design) => ["", "\nfencing: {}"].map((fencing) => design + fencing));
   it.each(texts.slice(0, -1))(
-    "is mostly judged without a look at all, and goes the same way: %s",
+    "mostly takes the fast path, and matches a full evaluation: %s",
     { tags: "deep" },
     (design) => {
       const racks = ["a", "b", "c", "d", "e"];
@@ -119,9 +119,9 @@ network:
   );
 });
 
-describe("a thousand nodes that always hear one another", () => {
+describe("a thousand nodes that are always connected", () => {
   const year = 8766 * 3600;
-  /** When what of the work is served changes in a year, and to what. */
+  /** Returns the time and the served work after each event of a year. */
   const servedIn = (text: string): string[] => {
     const model = modelOf(text);
     const simulation = new Simulation(model, masterKey("a thousand"));
@@ -138,7 +138,7 @@ describe("a thousand nodes that always hear one another", () => {
   };
 
   it.each(["n+1", "n+m\nservice: {spares: 20}", "active-active\nservice: {need: 990}"])(
-    "go the way of those that nothing can divide, which nobody judges: %s",
+    "behave like a cluster without a network: %s",
     (design) => {
       const text = `nodes: 1000\narchitecture: ${design}\n`;
       const [judged, undivided] = [servedIn(`${text}network: {}\n`), servedIn(text)];

@@ -13,36 +13,36 @@ describe("votequorum in a cluster", () => {
     [[2, 1], ""],
     [[1, 1], ""],
     [[2, 1], FENCING],
-  ])("without options is a majority of the votes: racks of %j %s", (racks, fencing) => {
+  ])("without options equals a majority quorum: racks of %j %s", (racks, fencing) => {
     expectSame(
       votersText(racks, `quorum: {policy: votequorum, stop: {exponential: 5min}}\n${fencing}`),
       votersText(racks, `quorum: {policy: majority, stop: {exponential: 5min}}\n${fencing}`),
     );
   });
 
-  it.each(["", FENCING])("two_node that waits for nobody is no quorum at all: %s", (fencing) => {
+  it.each(["", FENCING])("two_node without wait_for_all equals no quorum: %s", (fencing) => {
     expectSame(
       votersText([1, 1], `quorum: {policy: votequorum, twoNode: true, waitForAll: false}\n${fencing}`),
       votersText([1, 1], `quorum: none\n${fencing}`),
-      // Only what a slot waits for when no node works is called otherwise where somebody counts.
+      // The only difference is the name of the downtime phase when no node works.
       "phase:",
     );
   });
 
-  it("a device that breaks the tie of two halves is a witness that does so", () => {
+  it("a tie-breaking quorum device equals a tie-breaking witness", () => {
     const place = "life: 200h, repair: {exponential: 10h}, rack: r0";
     const device = `quorum: {policy: votequorum, stop: {exponential: 5min}, device: {algorithm: ffsplit, ${place}}}`;
     const witness = `quorum: {policy: majority, stop: {exponential: 5min}, witness: {${place}, grants: first}}`;
     expectSame(votersText([1, 1], device), votersText([1, 1], witness));
   });
 
-  it("two_node has two writers when the link is cut, and none when they are fenced", () => {
+  it("two_node has two writers when the link is cut, and none with fencing", () => {
     const pair = "quorum: {policy: votequorum, twoNode: true}\n";
     expect(solve(votersText([1, 1], pair)).twoWriters).toBeGreaterThan(0.01);
     expect(solve(votersText([1, 1], pair + FENCING)).twoWriters).toBe(0);
   });
 
-  it("two_node waits for all after a full stop: a chain of five states by hand", () => {
+  it("two_node waits for all after a full stop, as a hand-built chain does", () => {
     const text = (more: string) => `architecture: active-passive
 nodes: 2
 node: {failures: {hardware: {life: 100h, repair: {exponential: 8h}}}}
@@ -52,7 +52,7 @@ takeover: immediate
 coverage: 100%
 quorum: {policy: votequorum, stop: immediate, twoNode: true${more}}
 `;
-    // Nodes up 2, 1 or none, or one up that waits for the other one (w): balance of the rates out of and into each.
+    // The states are 2, 1 or 0 nodes up, and one node up that waits for the other (w). Solve their balance equations.
     const [fail, repair] = [1 / 100, 1 / 8];
     const two = 1;
     const lone = (2 * fail * two) / (2 * repair);
@@ -75,7 +75,7 @@ quorum: {policy: votequorum, stop: immediate, twoNode: true${more}}
     ["autoTieBreaker: [node-3, node-1], waitForAll: true", [2, 3]],
     ["device: {algorithm: ffsplit, life: 50h, repair: {exponential: 10h}}", [2, 2]],
     ["device: {algorithm: lms, tieBreaker: node-2, life: 50h, repair: {exponential: 10h}, rack: r1}", [1, 2]],
-  ])("each group has quorum as daemons say, through 3000 events: %s", { tags: "deep" }, (options, racks) => {
+  ])("each group's quorum matches standalone daemons over 3000 events: %s", { tags: "deep" }, (options, racks) => {
     const model = modelOf(votersText(racks, `quorum: {policy: votequorum, ${options}}`));
     const rules = model.cluster.membership!.votequorum!;
     const daemons = newVotequorumWorld(rules);

@@ -10,7 +10,7 @@ import { watchOf } from "../../solvers/simulation/watchOf.js";
 
 const HOUR = 3600;
 
-/** Small clusters whose laws are all memoryless; `more` is what a test is about. */
+/** Returns the scenario of a small cluster with exponential times. `extra` is the part under test. */
 export function votersText(racks: readonly number[], more: string, architecture = "active-passive"): string {
   const nodes = racks.reduce((sum, n) => sum + n, 0);
   return `architecture: ${architecture}
@@ -34,14 +34,17 @@ export function modelOf(text: string): ClusterModel {
   return fitted.design.model as ClusterModel;
 }
 
-/** Long-run mean of every level, cause and component, exactly. */
+/** Returns the exact steady-state mean of every reward, cause and component. */
 export function solve(text: string): Record<string, number> {
   const chain = enumerate(modelOf(text));
   const pi = steadyState(chain);
   return Object.fromEntries(chain.levelNames.map((name, i) => [name, longRunMean(pi, levelVector(chain, i))]));
 }
 
-/** The same clusters, whatever policy made them so: every level to nine digits (or 1e-12 of all time), but those whose names begin with `but`. */
+/**
+ * Checks that two scenarios agree on every reward to nine digits (or 1e-12), except those whose names start with
+ * `ignoredPrefix`.
+ */
 export function expectSame(one: string, other: string, but = "-"): void {
   const [a, b] = [solve(one), solve(other)];
   expect(Object.keys(a)).toEqual(Object.keys(b));
@@ -50,7 +53,7 @@ export function expectSame(one: string, other: string, but = "-"): void {
   }
 }
 
-/** How many standard errors the simulated share of time that is down lies from the exact one, over independent runs. */
+/** Returns by how many standard errors the simulated unavailability of independent runs differs from the exact one. */
 export function standardErrorsApart(text: string, runs = 40, hours = 20_000): number {
   const model = modelOf(text);
   const exact = solve(text).down!;

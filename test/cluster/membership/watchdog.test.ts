@@ -12,14 +12,14 @@ const shot = (more = "") =>
   `fencing: {delay: ${WAIT}, action: immediate, success: 100%, reboot: {exponential: 20min}${more}}\n`;
 
 describe("self-fencing by a watchdog", () => {
-  it("that has not acted when the others rely on it is a shot that always hits then", () => {
+  it("that has not fired by the end of the wait equals a fence device that always succeeds then", () => {
     expectSame(
       votersText([1, 2], QUORUM + watchdog("{exponential: 1000000000000h}")),
       votersText([1, 2], QUORUM + shot()),
     );
   });
 
-  it("leaves the others to wait as long, but takes the service from who lost quorum at work", () => {
+  it("keeps the others waiting as long, but stops a serving node that lost quorum", () => {
     const [late, soon] = ["{exponential: 10h}", "immediate"].map((timeout) =>
       solve(votersText([1, 2], QUORUM + watchdog(timeout))),
     );
@@ -28,12 +28,12 @@ describe("self-fencing by a watchdog", () => {
     expect(soon!["origin:link"]).toBeGreaterThan(2 * late!["origin:link"]!);
   });
 
-  it("keeps a frozen minority from writing beside the majority, which nothing else does", () => {
+  it("keeps a frozen minority from writing alongside the majority", () => {
     expect(solve(votersText([1, 2], QUORUM)).twoWriters).toBeGreaterThan(0.001);
     expect(solve(votersText([1, 2], QUORUM + watchdog("{exponential: 30min}"))).twoWriters).toBe(0);
   });
 
-  it("needs no power of its own: a node that failed is off, whatever it took along", () => {
+  it("needs no power of its own, because a failed node is already off", () => {
     const person = ", confirm: {exponential: 5h}";
     const device = solve(votersText([1, 2], QUORUM + shot(`${person}, failsWith: [hardware]`)));
     expect(device["phase:manualRecovery"]).toBeGreaterThan(0);
@@ -42,8 +42,8 @@ describe("self-fencing by a watchdog", () => {
     );
   });
 
-  it("is not relied on where the lost node has quorum too: a person is asked", () => {
-    // Corosync's tie-breaker lets node-1 go on alone though the two others find each other again.
+  it("is not relied on if the lost node also has quorum, and an operator is called", () => {
+    // Corosync's tie-breaker lets node-1 stay quorate alone although the other two reconnect.
     const played = scenario(`architecture: active-passive
 nodes: 3
 detection: {heartbeat: {every: 1s, misses: 3}}
@@ -68,11 +68,11 @@ experiment:
   });
 });
 
-describe("what is said of a watchdog", () => {
+describe("a watchdog in a scenario", () => {
   const text = (fencing: string, quorum = "quorum: majority") =>
     `architecture: active-passive\nnodes: 3\n${quorum}\nfencing: {${fencing}}\n`;
 
-  it("is waited for twice as long as it takes, unless told", () => {
+  it("has a default wait of twice its timeout", () => {
     const { spec, assumptions } = scenario(text("watchdog: 5s"));
     expect(spec.fencing!.watchdog!.wait.mean).toBe(10);
     expect(assumptions.map(({ preset }) => preset)).toContain("fencing.watchdogWait");
@@ -86,17 +86,17 @@ describe("what is said of a watchdog", () => {
     ["watchdog: 5s", "quorum: none", 1, "no node can be without quorum"],
     ["watchdog: 5s", "seed: 3", 1, "no node can be without quorum"],
     ["watchdog: 5s", "quorum: {noQuorumPolicy: ignore}", 1, "no node can be without quorum"],
-  ])("%s with %s is refused", (fencing, quorum, count, message) => {
+  ])("rejects %s with %s", (fencing, quorum, count, message) => {
     const found = problems(text(fencing, quorum));
     expect(found).toHaveLength(count);
     for (const line of found) expect(line).toContain(message);
   });
 
-  it("is not blamed for a quorum that cannot be read", () => {
+  it("gets no extra error if the quorum is invalid", () => {
     expect(problems(text("watchdog: 5s", "quorum: {policy: majorty}"))).toHaveLength(1);
   });
 
-  it("does not go with two_node", () => {
+  it("is rejected with two_node", () => {
     const pair = text("watchdog: 5s", "quorum: {policy: votequorum, twoNode: true}").replace("nodes: 3", "nodes: 2");
     expect(problems(pair).join()).toContain("either node has quorum alone");
   });

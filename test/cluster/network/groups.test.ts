@@ -34,14 +34,14 @@ const drafts = fc.record({
   seed: fc.array(fc.boolean(), { minLength: 7, maxLength: 31 }),
 });
 
-/** Deals out what is down from a list of throws, over and over. */
+/** Returns `size` flags by cycling through a list of random booleans. */
 function dealt(size: number, seed: readonly boolean[], from: number): Int32Array {
   return Int32Array.from({ length: size }, (_, i) => (seed[(i * 3 + from) % seed.length] ? 1 : 0));
 }
 
 const NONE: Contact["partitions"] = { kinds: [], on: new Int32Array(0), sides: new Int32Array(0) };
 
-/** A split, a one-way cut and a ring, on or off, with any sides; nobody knows of one ring node by node unless it is on. */
+/** Returns a split, a one-way partition and a ring partition, each randomly active. The first two have random sides. */
 function threePartitions(nodes: number, seed: readonly boolean[]): Contact["partitions"] {
   const [first, second] = [dealt(2 * nodes, seed, 1), dealt(2 * nodes, seed, 4)];
   const sides = Int32Array.from({ length: 3 * nodes }, (_, i) => {
@@ -51,7 +51,7 @@ function threePartitions(nodes: number, seed: readonly boolean[]): Contact["part
   return { kinds: ["split", "one-way", "ring"], on: dealt(3, seed, 3), sides };
 }
 
-/** Does some partition keep b from hearing a? Said once more, node by node. */
+/** Returns whether a partition blocks messages from a to b. An independent restatement of the rule. */
 function isDeaf({ on, sides }: Contact["partitions"], a: number, b: number, nodes: number): boolean {
   const [splitA, oneWayA, splitB, oneWayB] = [sides[3 * a], sides[3 * a + 1], sides[3 * b], sides[3 * b + 1]];
   if (on[0] === 1 && splitA * splitB === 2) return true;
@@ -73,7 +73,10 @@ function conditionOf(topology: Topology, seed: readonly boolean[], deafToo: bool
   return { down, contact };
 }
 
-/** The slow, obvious twin: walks from switch to switch over what works, until there is nothing new. */
+/**
+ * Reference implementation: returns whether two nodes hear each other, by a graph search over working switches and
+ * links.
+ */
 function hears(topology: Topology, down: Int32Array, contact: Contact, a: number, b: number): boolean {
   const { rings, racks, rackOf, wires, switchWire, nodes } = topology;
   if (contact.watch[a] === 2 || contact.watch[b] === 2) return false;
@@ -99,7 +102,7 @@ function hears(topology: Topology, down: Int32Array, contact: Contact, a: number
 
 describe("groups of nodes", () => {
   it.each([false, true])(
-    "members of a group hear one another, and nobody is left out who could join it (partitions and suspicions: %s)",
+    "members of a group hear each other, and no two groups could merge (partitions and suspicions: %s)",
     (deaf) => {
       fc.assert(
         fc.property(drafts, (draft) => {
@@ -118,7 +121,7 @@ describe("groups of nodes", () => {
               expect(other === node || hears(topology, down, contact, node, other)).toBe(true);
             }
           }
-          // No two groups could be one: every member of one hearing every member of the other.
+          // No two groups could merge, which would need every member of one to hear every member of the other.
           const groups = [...new Set(group)].filter((lowest) => lowest >= 0).map(members);
           for (const one of groups) {
             for (const other of groups) {
@@ -132,7 +135,7 @@ describe("groups of nodes", () => {
     },
   );
 
-  it("a node that bridges two halves goes with one of them", () => {
+  it("a node that bridges two halves joins one of them", () => {
     const topology = unfoldNetwork({
       ...networkOf({ racks: [5], rings: 1, links: [], seed: [] }),
       switch: undefined,
@@ -154,7 +157,7 @@ describe("groups of nodes", () => {
   it.each([
     ["a line of racks, two rings, ports and links down", 2, false],
     ["the same on one ring, divided three times", 1, true],
-  ])("10 000 nodes in 100 racks are grouped, which must not take their square: %s", (_, rings, isDivided) => {
+  ])("groups 10,000 nodes in 100 racks in less than quadratic time: %s", (_, rings, isDivided) => {
     const racks = new Array<number>(100).fill(100);
     const links = racks.slice(1).map((_, rack) => ({ between: [rack, rack + 1] as const, paths: 1, ...wire }));
     const topology = unfoldNetwork({ ...networkOf({ racks, rings, links: [], seed: [] }), links });

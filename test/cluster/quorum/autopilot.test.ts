@@ -9,7 +9,7 @@ import { expectCovered } from "../repair/ask.js";
 
 const HOUR = 3600;
 
-/** Servers that fail every 1000 h and are as good as never repaired; changes are settled within a second. */
+/** Returns a scenario of servers that fail every 1000 h and are practically never repaired. */
 const servers = (nodes: number, quorum: string, more = "") => `architecture: quorum
 nodes: ${nodes}
 node: {failures: {hardware: {life: {exponential: 1000h}, repair: {exponential: 1e9h}}}}
@@ -22,18 +22,18 @@ ${more}`;
 
 const modelOf = (text: string) => architectureNamed("quorum")!.design(scenario(text).spec).model;
 
-/** Hours from new to the first outage. */
+/** Returns the mean hours from the start to the first outage. */
 const firstOutage = (text: string) => meanTimeToFirstOutage(enumerate(modelOf(text))) / HOUR;
 
-/** Mean time until servers that die one by one are fewer than `least`, each after 1000 h. */
+/** Returns the mean hours until fewer than `min` servers are left, if each has an MTBF of 1000 h. */
 function untilFewerThan(least: number, nodes: number): number {
   let hours = 0;
   for (let alive = nodes; alive >= least; alive--) hours += 1000 / alive;
   return hours;
 }
 
-describe("servers that remove the dead from those who vote", () => {
-  it("lose quorum when one of the last two dies, not when three of five have", () => {
+describe("servers under Autopilot", () => {
+  it("lose quorum when one of the last two dies, not when three of five have died", () => {
     expect(firstOutage(servers(5, "majority")) / untilFewerThan(3, 5)).toBeCloseTo(1, 6);
     const settled = "{policy: autopilot, stabilization: 1s}";
     expect(firstOutage(servers(5, settled)) / untilFewerThan(2, 5)).toBeCloseTo(1, 5);
@@ -48,7 +48,7 @@ describe("servers that remove the dead from those who vote", () => {
   const inZones = (quorum: string) =>
     servers(6, quorum, `sites: [${zones}]`).replace("exponential: 1000h}, repair", "exponential: 1e12h}, repair");
 
-  it("with redundancy zones survive the loss of a second zone in one case of two; six that vote do not", {
+  it("with redundancy zones survive the loss of a second zone half of the time, unlike six voters", {
     tags: "deep",
   }, () => {
     expect(firstOutage(inZones("majority")) / (1000 / 3 + 1000 / 2)).toBeCloseTo(1, 6);
@@ -60,14 +60,14 @@ warmup: 0h
     expectCovered(found, (1000 / 3 + 1000 / 2 + 0.5 * 1000) * HOUR);
   });
 
-  it("say who votes", () => {
+  it("describe which of them vote", () => {
     const said = (text: string) => architectureNamed("quorum")!.design(scenario(text).spec).understood;
     expect(said(inZones("{policy: autopilot, redundancyZones: true}"))).toContain("one of each votes, 2 of them");
     expect(said(servers(5, "autopilot"))).toBe("5 members, 3 of them a majority");
     expect(said(servers(4, "{witness: {votes: 1}}"))).toBe("4 members, 5 votes, 3 of them a majority");
   });
 
-  it("vote one in a zone; for a lost zone another one stands in, and stays", () => {
+  it("have one voter per zone, and keep the substitute for a lost zone", () => {
     const zoneOf = [0, 0, 1, 1, 2, 2];
     const there = [true, true, true, true, false, false];
     const first = votersOf({ there, votes: [1, 0, 1, 0, 1, 0], zoneOf }, true);
@@ -76,7 +76,7 @@ warmup: 0h
     expect([...votersOf({ there: there.map(() => false), votes: zoneOf, zoneOf }, true)]).toEqual([0, 0, 0, 0, 0, 0]);
   });
 
-  it("are no nodes that serve until they are stopped, and need zones to have one voter in each", () => {
+  it("need the quorum architecture, and need zones for redundancyZones", () => {
     expect(problems("architecture: active-passive\nnodes: 2\nquorum: autopilot\n")[0]).toContain(
       "majority for every write",
     );

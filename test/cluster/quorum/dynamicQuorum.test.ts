@@ -11,7 +11,10 @@ const stream = new Stream();
 stream.seed(2012, 2, 3, 4);
 const oneOf = (from: readonly number[]): number => from[Math.floor(stream.uniform() * from.length)];
 
-/** Takes `count` members at once, at random; true when the rest keep quorum (and so balance their votes again). */
+/**
+ * Removes `count` random members at once. Returns true if the rest keep quorum, in which case they rebalance their
+ * votes.
+ */
 function lose(quorum: DynamicQuorum, count: number): boolean {
   const alive = quorum.member.slice();
   for (let i = 0; i < count; i++) alive[oneOf([...alive.keys()].filter((node) => alive[node] === 1))] = 0;
@@ -28,7 +31,9 @@ function newCluster(nodes: number, witness: boolean): DynamicQuorum {
 
 const TRIALS = 4000;
 
-/** In words: all of the trials, none, or a share within 4 standard errors of one half. */
+/**
+ * Returns "yes" if the event happens in all trials, "no" if in none, and "50-50" if within 4 standard errors of half.
+ */
 function verdict(happened: () => boolean): string {
   let count = 0;
   for (let trial = 0; trial < TRIALS; trial++) if (happened()) count++;
@@ -36,8 +41,8 @@ function verdict(happened: () => boolean): string {
   return Math.abs(count / TRIALS - 0.5) < 4 * Math.sqrt(0.25 / TRIALS) ? "50-50" : `${count}/${TRIALS}`;
 }
 
-describe('the table of Microsoft\'s "Understanding cluster and pool quorum"', () => {
-  // nodes, witness, survives one failure, then another one, two at once
+describe('the table in Microsoft\\\'s "Understanding cluster and pool quorum"', () => {
+  // Columns: nodes, witness, survives one failure, survives a second, survives two at once.
   it.each([
     [2, false, "50-50", "no", "no"],
     [2, true, "yes", "no", "no"],
@@ -61,13 +66,13 @@ describe('the table of Microsoft\'s "Understanding cluster and pool quorum"', ()
   });
 });
 
-describe("stories", () => {
-  it("a cluster that loses its nodes one by one, with time to count anew, goes on with the last", () => {
+describe("failure sequences", () => {
+  it("a cluster that loses its nodes one at a time, rebalancing in between, survives with the last", () => {
     const quorum = newCluster(8, true);
     for (let left = 7; left >= 1; left--) expect(lose(quorum, 1)).toBe(true);
   });
 
-  it("a witness that was lost before does not count: of two nodes one is without a vote then", () => {
+  it("a witness that was lost earlier does not count, so one of two nodes loses its vote", () => {
     const quorum = newCluster(2, true);
     expect([...quorum.vote, quorum.witnessVote[0]]).toEqual([1, 1, 1]);
     quorum.witnessUp[0] = 0;
@@ -76,7 +81,7 @@ describe("stories", () => {
     expect([survives(quorum, [1, 0], false), survives(quorum, [0, 1], false)]).toEqual([true, false]);
   });
 
-  it("of two halves only the one that holds the witness goes on", () => {
+  it("of two halves, only the one with the witness keeps quorum", () => {
     const quorum = newCluster(4, true);
     expect([survives(quorum, [1, 1, 0, 0], true), survives(quorum, [0, 0, 1, 1], false)]).toEqual([true, false]);
   });

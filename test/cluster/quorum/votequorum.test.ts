@@ -6,7 +6,7 @@ import { nodesOf, type Player, votequorumPlayer } from "./votequorumPlayer.js";
 
 const one = (nodes: number): number[] => new Array<number>(nodes).fill(1);
 
-/** The options of the table in the words of corosync.conf. */
+/** The table's option names as votequorum settings. */
 const options: Record<string, (nodes: number) => Omit<VotequorumSettings, "votes">> = {
   default: () => ({}),
   two_node: () => ({ twoNode: true }),
@@ -55,7 +55,10 @@ function readRows(): Row[] {
 const rows = readRows();
 const runs = [...new Set(rows.map(({ run }) => run))];
 
-/** Plays the steps of one run and hands every row over at its moment. A step without rows killed the last living node. */
+/**
+ * Replays the steps of one run and calls `atRow` for each row at its step. A step without rows killed the last live
+ * node.
+ */
 function replay(run: string, atRow: (row: Row, player: Player) => void): void {
   const ofRun = rows.filter((row) => row.run === run);
   const [{ nodes, options: option }] = ofRun;
@@ -87,9 +90,9 @@ describe("pairs of options measured on real corosync 3.1.7", () => {
     .map((line) => line.split(","));
   const played = [...new Set(measured.map(([n, option, run]) => `${n},${option},${run}`))];
 
-  it("are there", () => expect([measured.length, played.length]).toEqual([352, 16]));
+  it("are in the fixture", () => expect([measured.length, played.length]).toEqual([352, 16]));
 
-  it.each(played)("%s: every node answers as the daemon did, expected votes and quorum included", (run) => {
+  it.each(played)("%s: every node matches the daemon, including expected votes and quorum", (run) => {
     const own = measured.filter(([n, option, name]) => `${n},${option},${name}` === run);
     const [nodes, option] = own[0];
     const player = votequorumPlayer({ votes: one(Number(nodes)), ...options[option] });
@@ -108,7 +111,7 @@ describe("pairs of options measured on real corosync 3.1.7", () => {
 });
 
 describe("the table measured on real corosync 3.1.7", () => {
-  it("is there", () => {
+  it("is in the fixture", () => {
     expect([rows.length, runs.length]).toEqual([291, 49]);
     expect(rows.filter(({ quorate }) => quorate.includes("/")).map(({ line }) => line)).toEqual([
       "4,atb,kills_hi,4,start 2,1+2,No/Yes,4,2,3,Quorate AutoTieBreaker,1",
@@ -117,7 +120,7 @@ describe("the table measured on real corosync 3.1.7", () => {
     ]);
   });
 
-  it("comes out row by row: who is quorate, and the votes, expected votes and quorum of its first node", () => {
+  it("is reproduced row by row: who is quorate, and the first node's votes, expected votes and quorum", () => {
     const missed: string[] = [];
     let reproduced = 0;
     for (const run of runs) {
@@ -133,7 +136,7 @@ describe("the table measured on real corosync 3.1.7", () => {
   });
 });
 
-describe("stories", () => {
+describe("failure sequences", () => {
   const played = (settings: Omit<VotequorumSettings, "votes">, nodes: number, ...steps: string[]): Player => {
     const player = votequorumPlayer({ votes: one(nodes), ...settings });
     player.settle(
@@ -145,7 +148,7 @@ describe("stories", () => {
     return player;
   };
 
-  it("a node that was never quorate has no tie-breaker to go by, and stays at odds with its partner", () => {
+  it("a node that was never quorate has no tie-breaker, and keeps disagreeing with its partner", () => {
     const atb = played({ autoTieBreaker: "lowest" }, 4, "kill 4", "kill 3", "kill 2", "start 2");
     expect([atb.quorate("1"), atb.quorate("2")]).toEqual(["Yes", "No"]);
     atb.settle("reform");
@@ -159,13 +162,13 @@ describe("stories", () => {
     expect([lms.quorate("1+2"), lms.numbers(2)]).toEqual(["Yes", [2, 2, 2]]);
   });
 
-  it("the lowest node counts among those of the last quorate membership", () => {
+  it("the lowest node is that of the last quorate membership", () => {
     const halves = played({ autoTieBreaker: "lowest" }, 4, "split 1|2+3+4");
     halves.settle("split 1|2+3|4");
     expect([halves.quorate("1"), halves.quorate("2+3"), halves.quorate("4")]).toEqual(["No", "Yes", "No"]);
   });
 
-  it("three pairs out of six have no tie to break, two halves have", () => {
+  it("the tie-breaker applies to two halves of six nodes, but not to three pairs", () => {
     const six = played({ autoTieBreaker: "lowest" }, 6, "split 1+2|3+4|5+6");
     expect(["1+2", "3+4", "5+6"].map(six.quorate)).toEqual(["No", "No", "No"]);
     six.settle("heal");
@@ -180,7 +183,7 @@ describe("stories", () => {
     expect(played({ autoTieBreaker: "lowest", waitForAll: true }, 5).rules.tieBreaker).toBe("lowest");
   });
 
-  it("the last man standing goes down to two, and to one only when he is the tie-breaker", () => {
+  it("last_man_standing goes down to two nodes, and to one only if it is the tie-breaker", () => {
     const lms = { lastManStanding: true } as const;
     expect(played(lms, 4, "kill 4", "kill 3").quorate("1+2")).toBe("Yes");
     expect(played(lms, 4, "kill 4", "kill 3", "kill 2").quorate("1")).toBe("No");
@@ -189,45 +192,46 @@ describe("stories", () => {
     expect(played(both, 4, "kill 1", "kill 2", "kill 3").quorate("4")).toBe("No");
   });
 
-  it("two losses within one window are too fast for the last man standing", () => {
+  it("two losses within one window are too fast for last_man_standing", () => {
     const lms = played({ lastManStanding: true }, 4);
     lms.play("kill 4");
     lms.settle("kill 3");
     expect([lms.quorate("1+2"), lms.numbers(1)]).toEqual(["No", [4, 2, 3]]);
   });
 
-  it("a member that says nothing new is not counted again: with allow_downscale the quorum does not come down by that", () => {
-    // Quorum 3, as expected votes never count below the configured five; two of the three that are left have no quorum.
+  it("a message with no new information triggers no recount, so it does not lower the quorum under allow_downscale", () => {
+    // The quorum is 3, because expected votes never count below the configured five. Two of the three remaining nodes
+    // are inquorate.
     const options = { lastManStanding: true, allowDownscale: true } as const;
     const five = played(options, 5, "split 1+4+5|2+3", "split 1+5|2+3+4");
     expect([five.quorate("1+5"), five.numbers(1)]).toEqual(["No", [3, 2, 3]]);
   });
 
-  it("last man standing can leave two quorate sides: those dropped one by one find a majority of the old votes", () => {
+  it("last_man_standing can leave two quorate sides, if nodes dropped one by one form a majority of the old votes", () => {
     const lms = played({ lastManStanding: true }, 5, "split 1|2+3+4+5", "split 1|2|3+4+5", "split 1|2|3|4+5");
     lms.settle("split 1+2+3|4+5");
     expect([lms.quorate("1+2+3"), lms.quorate("4+5")]).toEqual(["Yes", "Yes"]);
   });
 
-  it("though they wait for all: the last of those dropped had learnt to expect no more than three, and says so too late for the others", () => {
+  it("wait_for_all does not prevent this for the last dropped node, which had lowered its expected votes to three", () => {
     const options = { lastManStanding: true, waitForAll: true } as const;
     const lms = played(options, 5, "split 1|2+3+4+5", "split 1|2|3+4+5", "split 1|2|3|4+5", "split 1+2+3|4+5");
     expect([lms.quorate("1+2"), lms.quorate("3"), lms.quorate("4+5")]).toEqual(["No", "Yes", "Yes"]);
   });
 
-  it("a tie-breaker can do so too, when a node changes sides while the tie-breaker was already cut off", () => {
+  it("a tie-breaker can also leave two quorate sides, if a node changes sides after the tie-breaker was cut off", () => {
     const even = played({ autoTieBreaker: "lowest" }, 4, "split 1|2+3+4", "split 1+4|2+3");
     expect([even.quorate("1"), even.quorate("2+3")]).toEqual(["Yes", "Yes"]);
     const odd = played({ autoTieBreaker: "lowest", waitForAll: true }, 3, "split 1+3|2", "split 1|2+3");
     expect([odd.quorate("1"), odd.quorate("2+3")]).toEqual(["Yes", "Yes"]);
   });
 
-  it("two_node lets either side go on after a split: fencing must decide", () => {
+  it("two_node keeps both sides quorate after a split, so fencing must decide", () => {
     const pair = played({ twoNode: true }, 2, "split 1|2");
     expect([pair.quorate("1"), pair.quorate("2")]).toEqual(["Yes", "Yes"]);
   });
 
-  it("nodes that wait for all do so once", () => {
+  it("wait_for_all waits only once", () => {
     const wfa = votequorumPlayer({ votes: one(4), waitForAll: true });
     wfa.settle("start 1|2|3");
     expect(wfa.quorate("1+2+3")).toBe("No");
@@ -236,7 +240,7 @@ describe("stories", () => {
     expect([wfa.quorate("1+2+3"), wfa.quorate("4")]).toEqual(["Yes", "No"]);
   });
 
-  it("of two partitions in contact with qnetd, the one with more nodes in contact wins (lms), or the tie-breaker's", () => {
+  it("with lms, qnetd picks the partition with more connected nodes, or else the tie-breaker's", () => {
     const device = { algorithm: "lms", tieBreaker: "highest", votes: 3 } as const;
     const more = played({ device }, 4, "splitboth 1+2+3|4");
     expect([more.quorate("1+2+3"), more.quorate("4")]).toEqual(["Yes", "No"]);
@@ -244,13 +248,13 @@ describe("stories", () => {
     expect([even.quorate("1+2"), even.quorate("3+4")]).toEqual(["No", "Yes"]);
   });
 
-  it("qnetd does not take the vote from a partition that has it for a newcomer (lms)", () => {
+  it("with lms, qnetd does not move its vote to a newly connected partition", () => {
     const device = { algorithm: "lms", tieBreaker: "lowest", votes: 1 } as const;
     const pair = played({ device }, 2, "split 1|2+qnetd", "splitboth 1|2");
     expect([pair.quorate("1"), pair.quorate("2")]).toEqual(["No", "Yes"]);
   });
 
-  it("refuses what corosync refuses", () => {
+  it("rejects what Corosync rejects", () => {
     const device = { algorithm: "ffsplit", tieBreaker: "lowest", votes: 1 } as const;
     expect(() => votequorumPlayer({ votes: one(2), device, twoNode: true })).toThrow("two_node");
     expect(() => votequorumPlayer({ votes: one(4), device, autoTieBreaker: "lowest" })).toThrow("auto_tie_breaker");
@@ -259,7 +263,7 @@ describe("stories", () => {
   });
 });
 
-describe("laws", () => {
+describe("properties", () => {
   const safe: Record<string, (nodes: number) => Omit<VotequorumSettings, "votes">> = {
     majority: () => ({}),
     waitForAll: () => ({ waitForAll: true }),
@@ -267,7 +271,7 @@ describe("laws", () => {
     lms: (nodes) => ({ device: { algorithm: "lms", tieBreaker: "highest", votes: nodes - 1 } }),
   };
 
-  /** Cuts every node off into one of up to three parts, or kills and restarts some. */
+  /** Generates a step that splits the nodes into up to three partitions, heals them, or kills or starts a node. */
   const happening = (nodes: number): fc.Arbitrary<string> =>
     fc.oneof(
       fc.array(fc.integer({ min: 0, max: 2 }), { minLength: nodes, maxLength: nodes }).map((part) => {
@@ -300,7 +304,7 @@ describe("laws", () => {
     return most;
   };
 
-  it.each(Object.keys(safe))("without shrinking, no two partitions are quorate: %s", (name) => {
+  it.each(Object.keys(safe))("no two partitions are quorate if expected votes never decrease: %s", (name) => {
     const story = fc
       .integer({ min: 2, max: 6 })
       .chain((nodes) => fc.record({ nodes: fc.constant(nodes), steps: fc.array(happening(nodes), { maxLength: 12 }) }));
@@ -320,7 +324,7 @@ describe("laws", () => {
   });
 
   it.each(["lowest", "highest", "list"] as const)(
-    "a whole cluster that falls apart leaves one side quorate: %s",
+    "a single split of a healthy cluster leaves at most one side quorate: %s",
     (tie) => {
       const story = fc.integer({ min: 2, max: 7 }).chain((nodes) => happening(nodes).map((step) => ({ nodes, step })));
       fc.assert(
@@ -341,7 +345,7 @@ describe("laws", () => {
     },
   );
 
-  it("a copy of the cells goes on as the original does", () => {
+  it("a copy of the cells behaves like the original", () => {
     const original = votequorumPlayer({ votes: one(4), lastManStanding: true, waitForAll: true });
     for (const step of ["start 1|2|3|4", "split 1|2+3+4"]) original.settle(step);
     const copy = votequorumPlayer({ votes: one(4), lastManStanding: true, waitForAll: true });

@@ -7,17 +7,20 @@ import {
 } from "../../../src/cluster/quorum/corosync/votequorumRules.js";
 import { newVotequorumWorld, type VotequorumWorld } from "../../../src/cluster/quorum/corosync/votequorumWorld.js";
 
-/** Plays steps written as in the table, "split 1+2|3+4", with nodes numbered from 1. */
+/** Drives votequorum through steps written as in the fixture, such as "split 1+2|3+4", with nodes numbered from 1. */
 export interface Player {
   readonly rules: VotequorumRules;
   readonly world: VotequorumWorld;
-  /** One step: start, kill, term, split, splitboth, heal, qkill, wait (the last-man-standing windows run out), reform. */
+  /**
+   * Runs one step: start, kill, term, split, splitboth, heal, qkill, wait (the last_man_standing windows expire) or
+   * reform.
+   */
   play(step: string): void;
-  /** A step after which everything has settled, the last-man-standing windows included. */
+  /** Runs one step and lets everything settle, including the last_man_standing windows. */
   settle(step: string): void;
-  /** What the nodes of a side answer, "Yes", "No" or "No/Yes" when they differ. */
+  /** Returns whether the nodes of a side are quorate: "Yes", "No", or "No/Yes" if they disagree. */
   quorate(side: string): string;
-  /** Expected votes, votes counted and quorum as one node sees them. */
+  /** Returns the expected votes, total votes and quorum as one node sees them. */
   numbers(node: number): [expected: number, total: number, quorum: number];
 }
 

@@ -8,7 +8,10 @@ interface Story {
   readonly steps: readonly string[];
 }
 
-/** The wait_for_all that is not written follows two_node, and a tie-breaker switches two_node off: that is tested elsewhere. */
+/**
+ * Generates valid options. The default of wait_for_all under two_node, and a tie-breaker disabling two_node, are tested
+ * elsewhere.
+ */
 const asked = (nodes: number, heavy: boolean): fc.Arbitrary<TwinOptions> =>
   fc
     .record({
@@ -28,7 +31,7 @@ const asked = (nodes: number, heavy: boolean): fc.Arbitrary<TwinOptions> =>
       return tie === "none" || (!twoNode && (!odd || waitForAll));
     });
 
-/** A choice for each node and what to do with it, made into steps that are possible. */
+/** Generates valid steps from a random verb and a random choice per node. */
 const stepsOf = (nodes: number): fc.Arbitrary<string[]> =>
   fc
     .array(
@@ -80,12 +83,12 @@ function agrees({ options, steps }: Story): void {
   }
 }
 
-describe("votequorum against a second, literal reading of votequorum.c", () => {
-  it("answers alike, message by message, under every pair of options", { tags: "deep" }, () => {
+describe("votequorum against a literal port of votequorum.c", () => {
+  it("agrees message by message, under every pair of options", { tags: "deep" }, () => {
     fc.assert(fc.property(stories(false), agrees), { seed: 20260201, numRuns: 1500 });
   });
 
-  it("answers alike where nodes have other votes than one", { tags: "deep" }, () => {
+  it("agrees when nodes have weighted votes", { tags: "deep" }, () => {
     fc.assert(fc.property(stories(true), agrees), { seed: 20260202, numRuns: 1500 });
   });
 });

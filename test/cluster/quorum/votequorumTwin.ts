@@ -1,13 +1,13 @@
 /**
- * A second reading of corosync 3.1.7's exec/votequorum.c, as slow and literal as can be and without a line of the product: each
- * daemon keeps its list of nodes, each message is handled alone, and a node that nothing changed about is not counted again.
- * Without a quorum device. Steps are written as in `votequorumPlayer.ts`.
+ * Options of the reference implementation: a slow, literal port of corosync 3.1.7's exec/votequorum.c that shares no
+ * code with the product. Each daemon keeps its own node list, each message is handled separately, and an unchanged node
+ * triggers no recount. It has no quorum device. Steps are written as in `votequorumDriver.ts`.
  */
 export interface TwinOptions {
   readonly votes: readonly number[];
   readonly twoNode: boolean;
   readonly waitForAll: boolean;
-  /** None, lowest, highest, or ids from 0. */
+  /** The tie-breaker: none, lowest, highest, or a list of ids from 0. */
   readonly tie: "none" | "lowest" | "highest" | readonly number[];
   readonly lastManStanding: boolean;
   readonly allowDownscale: boolean;
@@ -31,7 +31,7 @@ class Daemon {
   readonly barrier: number;
   lms: boolean;
   timer = false;
-  /** Apart from the flag in `us`, which a node's own message sets back to what it was when it was sent. */
+  /** Kept separately from the flag in `us`, which the node's own message resets to its value when sent. */
   waits: boolean;
   quorum = 0;
   isQuorate = false;
@@ -169,7 +169,7 @@ class Daemon {
   }
 }
 
-/** A cluster of such daemons. */
+/** A cluster of reference daemons. */
 export class Twin {
   private readonly daemons = new Map<number, Daemon>();
   private parts: number[];
@@ -198,7 +198,7 @@ export class Twin {
     this.regroup(verb === "reform");
   }
 
-  /** Of each node: whether it is quorate, expected votes, votes, quorum. */
+  /** Returns for each node whether it is quorate, and its expected votes, total votes and quorum. */
   answers(): string[] {
     return this.parts.map((_, id) => {
       const d = this.daemons.get(id);

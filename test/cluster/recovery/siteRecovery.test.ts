@@ -11,7 +11,7 @@ function ask(text: string, how: Partial<typeof DEFAULT_ASK>): Result {
   return evaluateLongRun(text, how);
 }
 
-/** Of all that goes wrong only the loss of the first site is left; it is over, and the service back at no cost, before it comes again. */
+/** Only the first site ever fails. It recovers, and the service fails back at no cost, before it fails again. */
 const onlyTheSite = (recovery: string, rest = "") => `
 architecture: warm-standby
 nodes: 2
@@ -28,14 +28,17 @@ recovery:
   ${recovery}
 `;
 
-/** Times of a lognormal law by mean and sigma of the logarithm, as probabilities of the steps of a grid. */
+/**
+ * Discretizes a lognormal distribution, given its mean and the sigma of its logarithm, into the probabilities of grid
+ * cells.
+ */
 function lognormalOn(grid: number, cells: number, mean: number, sigma: number): Float64Array {
   const mu = Math.log(mean) - (sigma * sigma) / 2;
   const below = (x: number) => (x <= 0 ? 0 : normalBelow((Math.log(x) - mu) / sigma));
   return Float64Array.from({ length: cells }, (_, i) => below((i + 1) * grid) - below(i * grid));
 }
 
-/** Φ by Simpson's rule on the density, 400 steps from −10. */
+/** Computes Φ by Simpson's rule on the density, in 400 steps from −10. */
 function normalBelow(z: number): number {
   if (z <= -10) return 0;
   const steps = 400;
@@ -52,11 +55,11 @@ function convolved(a: Float64Array, b: Float64Array): Float64Array {
   return sum;
 }
 
-describe("a recovery is a row of steps", () => {
-  it("declaring, a time to live, scaling up and verifying end within two hours as often as their convolution says", {
+describe("site recovery as a sequence of steps", () => {
+  it("declaration, DNS TTL, scale-up and verification end within two hours as often as their convolution predicts", {
     tags: "deep",
   }, () => {
-    // Cells of 0.1 min; each of the three laws stands in the middle of its cell, which adds 1.5 cells to the sum.
+    // Cells are 0.1 min wide. Each of the three distributions is centered in its cell, which adds 1.5 cells to the sum.
     const grid = 0.1;
     const cells = 1200;
     const of = (mean: number, sigma: number) => lognormalOn(grid, cells, mean, sigma);
@@ -74,7 +77,7 @@ describe("a recovery is a row of steps", () => {
       "objectives: {rto: 120min}",
     );
     const { rto } = ask(text, { method: "crude", precision: 1e-4, maxEvents: 6e6 });
-    // Some 400 000 outages: a standard error of 0.0006.
+    // About 400,000 outages give a standard error of 0.0006.
     expect(Math.abs(rto!.withinShare!.mean! - below)).toBeLessThan(0.002);
     expect(rto!.withinShare!.high - rto!.withinShare!.low).toBeLessThan(0.004);
   });
@@ -85,8 +88,8 @@ describe("a recovery is a row of steps", () => {
     - {name: redirect, takes: 5min, success: 100%}
     - {name: restore, size: 8TB, rate: 200MB/s, success: 100%}`;
 
-  it("eight terabytes at 200 MB/s are 11.1 h of restore, and every second is charged to its step", () => {
-    // Sixty days from one outage to the next: so many whole rounds cut none in two.
+  it("restoring 8 TB at 200 MB/s takes 11.1 h, and every second is attributed to its step", () => {
+    // Outages are sixty days apart, so this horizon holds whole cycles and cuts none in two.
     const text = onlyTheSite(fixed, "horizon: 3600d");
     const { outageDuration, timeToRecover, downtimeByPhase } = ask(text, { method: "crude" });
     const restore = 8e12 / 200e6;
@@ -101,7 +104,7 @@ describe("a recovery is a row of steps", () => {
     expect(storage!.mean! / detection!.mean!).toBeCloseTo(restore / (10 * MINUTE), 8);
   });
 
-  it("the RTO counts from the disruption, or from the declaration if told so", () => {
+  it("the RTO counts from the disruption, or optionally from the declaration", () => {
     const within = (rtoFrom: string, rto: string) =>
       ask(onlyTheSite(fixed, `objectives: {rto: ${rto}, rtoFrom: ${rtoFrom}}`), { method: "crude" }).rto!.withinShare!;
     // 11 h 41 min 40 s after the disruption, 11 h 11 min 40 s after the declaration.
@@ -111,7 +114,7 @@ describe("a recovery is a row of steps", () => {
     expect(within("declaration", "671min").high).toBeLessThan(0.5);
   });
 
-  it("a step that does not work is finished by a person", () => {
+  it("an operator finishes a failed step", () => {
     const steps = `detect: immediate
   declare: immediate
   steps: [{name: verify, takes: 10min, success: 80%}]
@@ -123,7 +126,7 @@ describe("a recovery is a row of steps", () => {
     expect(mean).toBeGreaterThan(0);
   });
 
-  it("what worked at a test works less surely the longer ago that is: by the mean over the time between tests", () => {
+  it("a step's success rate decays between tests, and is averaged over the test interval", () => {
     const { spec } = scenario(
       onlyTheSite("tests: {every: 180d, halfLife: 360d}\n  steps: [{name: verify, success: 90%}]"),
     );
@@ -132,7 +135,7 @@ describe("a recovery is a row of steps", () => {
     expect(spec.recovery!.steps[0].success / (0.9 * mean)).toBeCloseTo(1, 8);
   });
 
-  it("the way back is an outage of its own, and planned", () => {
+  it("failback is a separate, planned outage", () => {
     const text = onlyTheSite("steps: [{name: verify, takes: 30min, success: 100%}]\n  detect: immediate").replace(
       "takes: immediate",
       "takes: 6min",
@@ -143,7 +146,7 @@ describe("a recovery is a row of steps", () => {
   });
 });
 
-describe("what a recovery loses", () => {
+describe("data loss in a site recovery", () => {
   const { rpo } = ask(
     `${onlyTheSite("detect: immediate\n  lag: {uniform: [3h, 27h]}", "objectives: {rpo: 15h}")}`.replace(
       "state: stateless",
@@ -152,12 +155,12 @@ describe("what a recovery loses", () => {
     { method: "crude" },
   );
 
-  it("is the age of the copy: a nightly backup that takes 3 h is 27 h old at worst", () => {
+  it("is the age of the copy: a nightly backup that takes 3 h is at most 27 h old", () => {
     expect(rpo!.lossPerIncident!.max! / HOUR).toBeCloseTo(27, 6);
     expect(rpo!.lossPerIncident!.p50.mean! / HOUR).toBeCloseTo(15, 6);
   });
 
-  it("is lost at a way back that nobody planned too: each time the service moves, by hand", { tags: "deep" }, () => {
+  it("also occurs on an unplanned failback, at every move, matching a hand-written chain", { tags: "deep" }, () => {
     const text = `architecture: hot-standby
 nodes: 2
 node: {failures: {hardware: {life: {exponential: 1000000000y}, repair: {exponential: 1h}}}}
@@ -171,8 +174,9 @@ recovery: {detect: immediate, declare: immediate, steps: [{name: verify, takes: 
 objectives: {rpo: 60s}
 `;
     const [la, ma, lb, mb] = [1 / 100, 1 / 20, 1 / 50, 1 / 10];
-    // Who serves (last), a works, b works: with everything immediate it moves when the one that serves is lost and the other works,
-    // and when the other comes back first. States: A11, A10, A00, B11, B01, B00.
+    // A state is the last active site, whether a works and whether b works: A11, A10, A00, B11, B01, B00. With
+    // everything immediate, the service moves when the active site is lost and the other works, or when the other
+    // returns first.
     const rates: [from: number, to: number, rate: number, moves: 0 | 1][] = [
       [0, 1, lb, 0],
       [0, 4, la, 1],
@@ -201,35 +205,35 @@ objectives: {rpo: 60s}
     expect(rpo!.violationsPerYear.mean! / (8766 * moves * Math.exp(-1))).toBeCloseTo(1, 6);
   });
 
-  it("violates the objective as often as the copy is older", () => {
-    // A takeover every 60 days, half of them with a copy older than 15 h.
+  it("violates the RPO whenever the copy is older", () => {
+    // There is a failover every 60 days, half of them with a copy older than 15 h.
     expect(rpo!.violationsPerYear.mean! / (365.25 / 60 / 2)).toBeCloseTo(1, 1);
     expect(rpo!.verdict).toBe("missed");
   });
 });
 
-describe("what cannot be, is said", () => {
-  it("a takeover between two sites by themselves: there is no third vote", () => {
+describe("recovery validation", () => {
+  it("rejects automatic failover between two sites without a third vote", () => {
     const found = problems("architecture: warm-standby\nrecovery: {declare: automatic}");
     expect(found.join("\n")).toMatch(/x\.yaml:2:21 .*automatic needs a third site with a vote/);
     expect(problems("architecture: warm-standby\nrecovery: {declare: automatic, thirdSite: true}")).toEqual([]);
   });
 
-  it("tests after which nothing works", () => {
+  it("rejects a test half-life of zero", () => {
     const found = problems("architecture: warm-standby\nrecovery: {tests: {every: 90d, halfLife: 0s}}");
     expect(found.join("\n")).toMatch(/recovery\.tests\.halfLife: 0 would have nothing work/);
   });
 
-  it("a standby beside a design that is one", () => {
+  it("rejects standby: in a design that defines its own", () => {
     const found = problems("architecture: warm-standby\nstandby: cold").join("\n");
     expect(found).toContain("is what warm-standby says itself");
   });
 
-  it("a recovery where no site takes over from another", () => {
+  it("rejects recovery: in a design without site failover", () => {
     expect(problems("architecture: n+1\nnodes: 6\nrecovery: {declare: 1h}").join("\n")).toContain("no site takes over");
   });
 
-  it("sites that hold other nodes than there are, two of one name, and nowhere to put nodes", () => {
+  it("rejects sites with the wrong node total, duplicate names or no node count", () => {
     const found = problems(`architecture: warm-standby
 nodes: 4
 sites:
@@ -242,7 +246,7 @@ sites:
     expect(few.join("\n")).toContain("hold 1 nodes, but there are 4");
   });
 
-  it("what only some steps have", () => {
+  it("rejects fields that do not apply to a step", () => {
     const steps = (step: string) => problems(`architecture: warm-standby\nrecovery: {steps: [${step}]}`).join("\n");
     expect(steps("{name: redirect, size: 1TB, rate: 1MB/s}")).toContain("is not of redirect");
     expect(steps("{name: restore, size: 1TB}")).toContain("needs rate beside it");

@@ -23,28 +23,29 @@ recovery: {detect: immediate, failback: {after: immediate, takes: immediate}, ${
 const verify = "steps: [{name: verify, takes: immediate, success: 100%}]";
 const witness = "  - {name: third, nodes: 0, life: {exponential: 80h}, repair: {exponential: 20h}}";
 
-describe("a third place beside two sites", () => {
+describe("a third site with a vote", () => {
   const automatic = `declare: automatic, declareByHand: {exponential: 5h}, ${verify}`;
 
   it.each(["true", "third"])(
-    "decides only while it is there: else a person does (thirdSite: %s)",
+    "decides only while it is up; otherwise an operator does (thirdSite: %s)",
     { tags: "deep" },
     (name) => {
       const { unavailability, warnings } = solve(region(`thirdSite: ${name}, ${automatic}`, witness));
-      // It is down a fifth of the time; then a person decides, it comes back, or the first site does, whichever is first.
+      // It is down a fifth of the time. The wait then ends when an operator decides or either site returns, whichever
+      // is first.
       const waits = 0.2 / (1 / 5 + 1 / 20 + 1 / 10);
       expect(unavailability.mean! / (waits / 1000)).toBeCloseTo(1, 5);
       expect(warnings.map(({ code }) => code)).not.toContain("automatic-between-sites");
     },
   );
 
-  it("is never missing where it is in no domain, which is said", () => {
+  it("is always available if it is in no domain, with a warning", () => {
     const { unavailability, warnings } = solve(region(`thirdSite: true, declare: automatic, ${verify}`));
     expect(unavailability.mean!).toBeLessThan(1e-9);
     expect(warnings.map(({ code }) => code)).toContain("automatic-between-sites");
   });
 
-  it("is one that shares the fate of neither", () => {
+  it("must be a known domain that is independent of both sites", () => {
     const of = (recovery: string, third = witness) => problems(region(recovery, third)).join("\n");
     expect(of("thirdSite: main, declare: automatic")).toContain("would be lost together with it");
     expect(of("thirdSite: thrid, declare: automatic")).toContain("third");
@@ -56,20 +57,20 @@ describe("a third place beside two sites", () => {
   });
 });
 
-describe("scaling up when everybody does", () => {
+describe("scaling up while everyone else does", () => {
   const steps = (rush: string) =>
     `declare: immediate, comeBack: immediate, manual: {exponential: 30min}, steps: [{name: scaleUp, takes: immediate, success: 100%${rush}}]`;
 
-  it("fails more often when the region is lost, and as ever when this site's own servers are", { tags: "deep" }, () => {
-    // A person finishes it, or the region is back, whichever is first.
+  it("fails more often when the region is lost, but not when only this site's servers fail", { tags: "deep" }, () => {
+    // The wait ends when an operator finishes the step or the region returns, whichever is first.
     const lost = 0.4 / (1 / 0.5 + 1 / 10) / 1000;
     expect(solve(region(steps(", rush: 60%"))).unavailability.mean! / lost).toBeCloseTo(1, 3);
-    // Servers that fail by themselves, ten times as often, add what they would add anyway.
+    // Servers that fail by themselves, ten times as often, add the same downtime in both cases.
     const withServers = (rush: string) => solve(region(steps(rush), "", "region", "100h")).unavailability.mean!;
     expect((withServers(", rush: 60%") - withServers("")) / lost).toBeCloseTo(1, 1);
   });
 
-  it("has a default for each", () => {
+  it("has default success rates with and without the rush", () => {
     const of = (kind: string) =>
       scenario(region("steps: [{name: scaleUp}]", "", kind)).spec.recovery!.steps.map(({ success, rush }) => [
         success,
@@ -79,7 +80,7 @@ describe("scaling up when everybody does", () => {
     expect(of("room")).toEqual([[0.99, undefined]]);
   });
 
-  it("is said where it means nothing", () => {
+  it("rejects rush where it does not apply", () => {
     const of = (step: string, kind: string) => problems(region(`steps: [${step}]`, "", kind)).join("\n");
     expect(of("{name: verify, rush: 50%}", "region")).toContain("is not of verify");
     expect(of("{name: scaleUp, rush: 50%}", "room")).toContain("nobody else is lost with it");

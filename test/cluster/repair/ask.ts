@@ -3,10 +3,10 @@ import type { Estimate } from "../../../src/results/result.js";
 import type { Ask } from "../../../src/study/method/ask.js";
 import { evaluateLongRun } from "../../scenario/answered.js";
 
-/** What the program answers to a scenario: exact unless told. */
+/** Evaluates a scenario, exactly by default. */
 export const ask = (text: string, how: Partial<Ask> = { method: "exact" }) => evaluateLongRun(text, how);
 
-/** By ordinary replications, with intervals at 99.9 %. */
+/** Options for plain Monte Carlo simulation with 99.9% confidence intervals. */
 export const simulated = { method: "crude", level: 0.999, maxEvents: 3e5 } as const;
 
 export function expectCovered({ low, high }: Estimate, value: number): void {

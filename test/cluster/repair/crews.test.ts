@@ -17,7 +17,10 @@ coverage: 100%
 ${more}
 `;
 
-/** The mean of a birth-and-death process by hand: how many are down, given the rates up and down at each number. */
+/**
+ * Solves a birth-death process by hand, and returns the mean number of failed nodes, given the failure and repair rates
+ * in each state.
+ */
 function meanDown(
   most: number,
   fails: (k: number) => number,
@@ -30,8 +33,8 @@ function meanDown(
   return weight.reduce((sum, w, k) => sum + (w / whole) * down(k), 0);
 }
 
-describe("gotcha 13: repair as it is", () => {
-  it.each([1, 2])("as many repairmen as %d, and five machines", (crews) => {
+describe("gotcha 13: realistic repair", () => {
+  it.each([1, 2])("matches the machine repair model with %d crews and five machines", (crews) => {
     const text = servers(5, "100h", "{exponential: 10h}", `crews: ${crews}`);
     const down = meanDown(
       5,
@@ -43,13 +46,13 @@ describe("gotcha 13: repair as it is", () => {
     expectCovered(ask(text, simulated).figures.nodesUp!, 5 - down);
   });
 
-  it("crews with skills: those for software do not help where disks are to be changed", () => {
+  it("specialist crews are separate: software crews do not replace disks", () => {
     const [nodes, disks, software] = [4, 10 / 100, 5 / 50];
     const text = servers(nodes, "100h", "{exponential: 10h}, crews: 1", "crews: 1").replace(
       "hardware:",
       "os: {life: {exponential: 50h}, repair: {exponential: 5h}, crew: true}, hardware:",
     );
-    // A closed network of queues with one server each has a product form (Gordon and Newell 1967).
+    // A closed network of single-server queues has a product-form solution (Gordon and Newell 1967).
     let [whole, down] = [0, 0];
     for (let i = 0; i <= nodes; i++) {
       for (let j = 0; i + j <= nodes; j++) {
@@ -64,49 +67,45 @@ describe("gotcha 13: repair as it is", () => {
     expectCovered(ask(text, simulated).figures.nodesUp!, nodes - down / whole);
   });
 
-  it.each([0, 1, 3])(
-    "%d spare parts, of which one is ordered for each that is taken: those who wait for one are down",
-    (parts) => {
-      const stock = `spareParts: {stock: ${parts}, reorder: {exponential: 50h}}`;
-      const text = servers(4, "100h", "immediate", `crews: unlimited\n${stock}`);
-      const waiting = (ordered: number) => Math.max(0, ordered - parts);
-      const down = meanDown(
-        parts + 4,
-        (k) => (4 - waiting(k)) / 100,
-        (k) => k / 50,
-        waiting,
-      );
-      expect(4 - ask(text).figures.nodesUp!.mean!).toBeCloseTo(down, 8);
-      expectCovered(ask(text, simulated).figures.nodesUp!, 4 - down);
-    },
-  );
+  it.each([0, 1, 3])("with %d spare parts, reordered one for one, nodes that wait for a part are down", (parts) => {
+    const stock = `spareParts: {stock: ${parts}, reorder: {exponential: 50h}}`;
+    const text = servers(4, "100h", "immediate", `crews: unlimited\n${stock}`);
+    const waiting = (ordered: number) => Math.max(0, ordered - parts);
+    const down = meanDown(
+      parts + 4,
+      (k) => (4 - waiting(k)) / 100,
+      (k) => k / 50,
+      waiting,
+    );
+    expect(4 - ask(text).figures.nodesUp!.mean!).toBeCloseTo(down, 8);
+    expectCovered(ask(text, simulated).figures.nodesUp!, 4 - down);
+  });
 
-  it("four working hours that begin at any moment of a week of five times eight", () => {
+  it("a four-hour repair that starts at a random time of a 40-hour week takes the expected elapsed time", () => {
     const text = servers(1, "1000h", "4h", "workingHours: {days: 5, hours: 8h, holidays: 0}");
     const lasts = meanOverWeek((moment) => elapsed(moment, 4));
     expectCovered(ask(text, simulated).unavailability, lasts / (1000 + lasts));
-    // By hand, each part of the week by its hours: at once, over a night, over the weekend, from a night, from the weekend.
+    // By hand, weighting each span of the week by its hours: the same day, overnight, over the weekend, from a night,
+    // and from the weekend.
     expect(lasts).toBeCloseTo((20 * 4 + 16 * 20 + 4 * 68 + 64 * (8 + 4) + 64 * (32 + 4)) / 168, 3);
   });
 
-  // From within a day to the same moment, working days later; from a night or the weekend to the end of the last day that it takes.
+  // A repair that starts in working hours ends at the same time of a later working day. One that starts at night or on
+  // the weekend ends at the close of its last day.
   const oneDay = (40 * ((4 * 24 + 72) / 5) + 64 * (32 + 8) + 4 * 16 * (8 + 8)) / 168;
   const threeDays = (40 * ((2 * 72 + 3 * 120) / 5) + 64 * (32 + 56) + 2 * 16 * (8 + 56) + 2 * 16 * (8 + 104)) / 168;
 
   it.each([
     ["8h", oneDay],
     ["24h", threeDays],
-  ])(
-    "what takes whole working days, %s, is done when the last of them ends, not on the next morning",
-    (takes, lasts) => {
-      const text = servers(1, "10000h", takes, "workingHours: {days: 5, hours: 8h, holidays: 0}");
-      for (const method of ["crude", "accelerated"] as const)
-        expectCovered(ask(text, { ...simulated, method }).unavailability, lasts / (10_000 + lasts));
-    },
-  );
+  ])("a repair of whole working days, %s, ends with the last of them and not the next morning", (takes, lasts) => {
+    const text = servers(1, "10000h", takes, "workingHours: {days: 5, hours: 8h, holidays: 0}");
+    for (const method of ["crude", "accelerated"] as const)
+      expectCovered(ask(text, { ...simulated, method }).unavailability, lasts / (10_000 + lasts));
+  });
 
-  it("all that is broken waits for the same morning: two servers are not down apart from one another", () => {
-    // Of the second failure that comes before the first repair is over, each has its own 4 h of the same week.
+  it("all repairs wait for the same morning, so two servers' outages are not independent", () => {
+    // If the second failure comes before the first repair ends, each needs its own 4 h of the same week.
     const text = servers(2, "10000h", "4h", "crews: unlimited\nworkingHours: {days: 5, hours: 8h, holidays: 0}");
     const both = meanOverWeek((moment) => {
       const end = moment + elapsed(moment, 4);
@@ -118,7 +117,7 @@ describe("gotcha 13: repair as it is", () => {
     expectCovered(ask(text, { ...simulated, maxEvents: 6e5 }).unavailability, (2 / 10000 / 10000) * both);
   });
 
-  it("what fails again soon after its repair is mostly mended on the same day", () => {
+  it("a failure that recurs soon after its repair is usually fixed the same day", () => {
     const repeats = "repeats: {probability: 50%, after: {deterministic: 90min}}";
     const text = servers(1, "10000h", `2h, ${repeats}`, "workingHours: {days: 5, hours: 8h, holidays: 0}");
     const row = (moment: number, left = 40): number => {
@@ -128,13 +127,13 @@ describe("gotcha 13: repair as it is", () => {
     const down = meanOverWeek((moment) => row(moment), 0.1);
     const { unavailability } = ask(text, simulated);
     expectCovered(unavailability, down / (10000 + 1.5 + down));
-    // Were each failure at any moment of a week, both would be down as long.
+    // If each failure came at a random time of the week, both would be down equally long.
     const apart = 2 * meanOverWeek((moment) => elapsed(moment, 2));
     expect(unavailability.high).toBeLessThan(apart / (10000 + 1.5 + apart));
   });
 
   it.each(["active-passive", "n+1", "quorum"])(
-    "%s with parts that run out and nodes that are taken down by plan is simulated as it is solved",
+    "%s with limited spare parts and maintenance gives the same result simulated and solved",
     { tags: "deep" },
     (design) => {
       const text = servers(3, "100h", "{exponential: 10h}", "spareParts: {stock: 1, reorder: {exponential: 30h}}")
@@ -150,7 +149,7 @@ describe("gotcha 13: repair as it is", () => {
   );
 
   it.each(["workingHours: {days: 5}", "spareParts: {stock: 1}"])(
-    "%s changes nothing where nobody is needed, which is said",
+    "%s warns that it has no effect if no crew is needed",
     (more) => {
       const text = servers(2, "100h", "1h, crew: false", more);
       expect(ask(text).warnings.map(({ code }) => code)).toContain("no-crew-needed");
@@ -161,7 +160,7 @@ describe("gotcha 13: repair as it is", () => {
     },
   );
 
-  it("holidays lengthen it, and a working day longer than a day is refused", () => {
+  it("holidays lengthen repairs, and impossible working hours are rejected", () => {
     const of = (hours: string) => servers(1, "1000h", "4h", `workingHours: ${hours}`);
     const down = (hours: string) => ask(of(hours), simulated).unavailability;
     expect(down("{holidays: 60}").low).toBeGreaterThan(down("{holidays: 0}").high);
@@ -173,7 +172,7 @@ describe("gotcha 13: repair as it is", () => {
   it.each([
     ["four-hour", 6],
     ["cloud-replace", 5 / 60],
-  ])("%s works around the clock, whatever the hours of others", (contract, lasts) => {
+  ])("the %s contract works around the clock, regardless of working hours", (contract, lasts) => {
     const text = (repair: string) => `architecture: single
 repairContract: ${contract}
 workingHours: {}
@@ -187,13 +186,13 @@ coverage: 100%
     expectCovered(ask(text(""), simulated).unavailability, lasts / (1000 + lasts));
     expect(warnings.map(({ code }) => code)).toContain("hours-not-kept");
     expect(assumptions.find(({ what }) => what === "repair.hours")!.value).toBe("around the clock");
-    // What the scenario says itself is done by people who go home.
+    // A repair time given in the scenario keeps to working hours.
     const own = ask(text(`, repair: ${lasts}h`), simulated);
     expect(own.unavailability.low).toBeGreaterThan((2 * lasts) / 1000);
     expect(own.warnings.map(({ code }) => code)).not.toContain("hours-not-kept");
   });
 
-  it("a contract has its own time in working hours", () => {
+  it("a contract has a separate repair time under working hours", () => {
     const contract = "architecture: single\nrepairContract: next-business-day\n";
     const repair = (more: string) => ask(`${contract}${more}`).assumptions.find(({ what }) => what === "repair")!.value;
     expect(repair("")).toContain("mean 36 h");
@@ -203,7 +202,10 @@ coverage: 100%
 
 const WEEK = 7 * 24;
 
-/** Hours from a moment of the week until so many hours of work are done; work is from 0 to 8 of each of the first five days. */
+/**
+ * Returns the elapsed hours from a moment of the week until `work` hours of work are done. Work runs from hour 0 to 8
+ * of the first five days.
+ */
 function elapsed(moment: number, work: number): number {
   let now = moment;
   for (let left = work; ; ) {

@@ -20,10 +20,10 @@ warmup: 300y
   return answer(found.scenario, found.design, { ...DEFAULT_ASK, method: "crude", level: 0.999, maxEvents: 2e5 });
 };
 
-it("gotcha 22: with the same mean life, young servers fail together and old ones of mixed ages as if without memory", () => {
+it("gotcha 22: with equal mean lifetimes, new servers fail early together, while servers of mixed ages fail as if memoryless", () => {
   const early = servers("{weibull: {mean: 5y, shape: 0.5}}", 4);
   const even = servers("{exponential: 5y}", 4);
-  // In the first year, all new: 1 − exp(−4 · (1 / 2.5)^0.5) and 1 − exp(−4 / 5).
+  // In the first year all are new: 1 − exp(−4 · (1 / 2.5)^0.5) and 1 − exp(−4 / 5).
   for (const [{ mission }, chance] of [
     [early, 1 - Math.exp(-4 * Math.sqrt(0.4))],
     [even, 1 - Math.exp(-0.8)],
@@ -31,7 +31,7 @@ it("gotcha 22: with the same mean life, young servers fail together and old ones
     expect(mission!.unreliability.low).toBeLessThan(chance);
     expect(mission!.unreliability.high).toBeGreaterThan(chance);
   }
-  // In the long run each fails once in five years, whatever its law: a replaced part is new.
+  // In the long run each fails once in five years, whatever its distribution, because a replaced component is new.
   for (const { outagesPerYear } of [early, even]) {
     expect(outagesPerYear.low).toBeLessThan(0.8);
     expect(outagesPerYear.high).toBeGreaterThan(0.8);

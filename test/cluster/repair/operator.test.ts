@@ -22,12 +22,13 @@ operator: {${operator}, repair: {exponential: 2h}}
 `;
 
 /**
- * Of two servers by hand, per hour: all up, one down by its hardware, one by mistake, both down. Only who comes to mend the
- * hardware slips, and only while the other one works. Both may be down by hardware (one crew), or one by each; what is by mistake waits for no crew.
+ * Solves two servers by hand, with hourly rates. A mistake happens only during a hardware repair, and only while the
+ * other server works. Both may be down with hardware failures (there is one crew), or one with each cause. Undoing a
+ * mistake needs no crew.
  */
 function byHand(error: number) {
   const [l, m, o] = [1 / 100, 1 / 10, 1 / 2];
-  // 0 = up, 1 = hardware, 2 = mistake, 3 = hardware twice, 4 = one of each. Rates from each to the others.
+  // The transition rates between 0 = up, 1 = hardware, 2 = mistake, 3 = hardware twice and 4 = one of each.
   const rates = [
     [0, 2 * l * (1 - error), 0, 0, 2 * l * error],
     [m, 0, 0, l, 0],
@@ -35,7 +36,7 @@ function byHand(error: number) {
     [0, m * (1 - error), 0, 0, m * error],
     [0, o, m, 0, 0],
   ];
-  // The long run, by very many small steps: slow, and obvious.
+  // Finds the steady state by many small steps, which is slow but obviously correct.
   let share = [1, 0, 0, 0, 0];
   const step = 0.5;
   for (let i = 0; i < 20_000; i++) {
@@ -45,13 +46,15 @@ function byHand(error: number) {
   return share[3]! + share[4]!;
 }
 
-describe("those who mend", () => {
-  it.each([0, 0.1, 0.5])("take the other of two servers down in a share of %d of repairs", (error) => {
+describe("operator errors", () => {
+  it.each([0, 0.1, 0.5])("take down the second of two servers in a fraction %d of repairs", (error) => {
     const { unavailability } = ask(servers("active-active", 2, `error: ${100 * error}%`));
     expect(unavailability.mean! / byHand(error)).toBeCloseTo(1, 9);
   });
 
-  it("are to blame for it, in every design, simulated as solved", { tags: "deep" }, () => {
+  it("get their share of the downtime in every design, and simulation matches the exact solution", {
+    tags: "deep",
+  }, () => {
     for (const design of ["active-passive", "n+1", "quorum"]) {
       const text = servers(design, design === "quorum" ? 3 : 2, "error: 30%")
         .replace(/service.*\n/, "")
@@ -64,7 +67,7 @@ describe("those who mend", () => {
     }
   });
 
-  it("make no mistakes unless told, which is said", () => {
+  it("are off by default, and reported as not modeled", () => {
     const bare = "architecture: active-passive\nnodes: 2\n";
     expect(ask(bare).notModelled).toContain("operator error");
     expect(ask(`${bare}operator: {}`).notModelled).not.toContain("operator error");

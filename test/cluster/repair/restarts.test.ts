@@ -11,24 +11,24 @@ manualRecovery: {exponential: 5h}
 crews: 1
 `;
 
-/** Figures of two texts, which must be the same to the digits that solving leaves. */
+/** Checks that two scenarios have the same metrics, up to the solver's precision. */
 function expectSame(one: string, other: string): void {
   const [a, b] = [solvedLevels(one), solvedLevels(other)];
   expect(a.down).toBeGreaterThan(0);
   for (const name of Object.keys(a)) expect(Math.abs(a[name]! - b[name]!), name).toBeLessThanOrEqual(1e-9 * a[name]!);
 }
 
-describe.each(["active-passive", "active-active", "n+1", "quorum"])("a restart first, in %s,", (design) => {
-  it("that always helps is a repair in place", () => {
+describe.each(["active-passive", "active-active", "n+1", "quorum"])("a restart before failover, in %s,", (design) => {
+  it("equals a repair in place if it always succeeds", () => {
     const restarts = cluster(design, "{restart: {exponential: 2h}, tries: 3, helps: 100%}");
     expectSame(restarts, cluster(design, "in-place", "2h").replace("recovery", "crew: false, recovery"));
   });
 
-  it("that never helps and takes no time is a failover", () => {
+  it("equals a plain failover if it never succeeds and takes no time", () => {
     expectSame(cluster(design, "{restart: immediate, tries: 2, helps: 0%}"), cluster(design, "failover"));
   });
 
-  it("may be written as one thing after another", () => {
+  it("can be written as a list of attempts", () => {
     expectSame(
       cluster(design, "{restart: {exponential: 1h}, tries: 2, helps: 50%}"),
       cluster(
@@ -39,8 +39,8 @@ describe.each(["active-passive", "active-active", "n+1", "quorum"])("a restart f
   });
 });
 
-describe("a restart first", () => {
-  it("says what it assumes", () => {
+describe("a restart before failover", () => {
+  it("reports its defaults as assumptions", () => {
     const { assumptions } = scenario(cluster("n+1", "{restart: 10s}"));
     const told = assumptions.filter(({ preset }) => preset.startsWith("operations.restart"));
     expect(told.map(({ what, value }) => `${what} ${value}`)).toEqual([
@@ -56,7 +56,7 @@ describe("a restart first", () => {
     ["{tries: 2}", "recovery.restart: is missing"],
     ["{restart: 10s, trie: 2}", 'recovery.trie: unknown key; try "tries"'],
     ["[]", "recovery"],
-  ])("that cannot be: %s", (recovery, says) => {
+  ])("rejects %s", (recovery, says) => {
     expect(problems(cluster("n+1", recovery)).join("\n")).toContain(says);
   });
 });

@@ -14,21 +14,21 @@ function ask(text: string, how: Partial<Ask> = { method: "exact" }): Result {
   return evaluateLongRun(text, how);
 }
 
-describe("a copy at the end of a line that is cut", () => {
-  it("is up to ten hours old for twenty, where each cut lasts ten and half of the line is free", () => {
+describe("a replica behind a link that is sometimes cut", () => {
+  it("lags by up to 10 h for 20 h if each cut lasts 10 h and the link is half used", () => {
     const line = { life: hours(980), repair: deterministic({ value: 10 * HOUR }), used: 0.5 };
     const age = ageWithCuts(undefined, line)!;
     const longer = (h: number) => Math.exp(-age.cumulativeHazard(h * HOUR));
     expect(longer(0)).toBeCloseTo(20 / 990, 9);
     expect(longer(2.5)).toBeCloseTo(15 / 990, 4);
     expect(longer(10.01)).toBe(0);
-    // Writes that waited for it go on alone after four: what is left of the cut is six.
+    // Synchronous writes continue alone after 4 h, which leaves 6 h of the cut.
     const alone = ageWithCuts(undefined, line, 4 * HOUR)!;
     expect(Math.exp(-alone.cumulativeHazard(3 * HOUR))).toBeCloseTo(6 / 990, 4);
     expect(ageWithCuts(undefined, line, 11 * HOUR), "the line is back before").toBeUndefined();
   });
 
-  it("is as old as when each cut is followed, the next one coming before it has caught up too", () => {
+  it("has the lag of a simulation of each cut, including cuts that come before it has caught up", () => {
     const [life, repair, used] = [100, 10, 0.75];
     let state = 12345;
     const drawn = (mean: number) => {
@@ -40,7 +40,7 @@ describe("a copy at the end of a line that is cut", () => {
     let [age, total] = [0, 0];
     for (let i = 0; i < 300_000; i++) {
       const [up, cut] = [drawn(life), drawn(repair)];
-      // It falls by a third of an hour an hour: three quarters of the line are needed for what is new.
+      // The lag falls by a third of an hour per hour, because new writes take three quarters of the link.
       for (const [k, limit] of limits.entries()) {
         above[k] += Math.min(up, Math.max(0, age - limit) * 3);
       }
@@ -68,33 +68,33 @@ replication: {${replication}}
 objectives: {rpo: 1h}
 ${more}`;
 
-  it("costs a lost region what was written since the cut, as often as it comes at the wrong time", () => {
+  it("loses the writes since the cut whenever the region is lost during one", () => {
     const line = "line: {life: {exponential: 990h}, repair: {exponential: 10h}, used: 0%}";
     const { rpo } = ask(region(`mode: async, lag: immediate, ${line}`));
-    // Cut one hour in a hundred, and for longer than an hour with e^(-1/10).
+    // The link is cut for one hour in a hundred, and has been for over an hour with probability e^(-1/10).
     expect(rpo!.violationsPerYear.mean! / ((8766 / 1000) * 0.01 * Math.exp(-0.1))).toBeCloseTo(1, 6);
     expect(rpo!.lossPerIncident!.mean.mean! / HOUR).toBeCloseTo(0.1, 9);
   });
 
-  it.each(["hot-standby", "multi-site"])("that writes wait for stops them until they go on alone: %s", (design) => {
+  it.each(["hot-standby", "multi-site"])("stalls synchronous writes until they continue alone: %s", (design) => {
     const line = "line: {life: {exponential: 90h}, repair: {exponential: 10h}, used: 50%}";
     const text = region(`mode: sync, stall: {exponential: 2h}, ${line}`, "seed: x").replace("hot-standby", design);
     const { unavailability, downtimeByOrigin } = ask(
       design === "hot-standby" ? text : text.replace(/^recovery: .*$/m, ""),
     );
-    // Of every 100 h the shorter of 10 h and 2 h, both exponential: 1/(1/10 + 1/2).
+    // In every 100 h, the minimum of two exponentials with means 10 h and 2 h: 1/(1/10 + 1/2).
     const waits = 1 / (1 / 10 + 1 / 2) / 100;
     expect(unavailability.mean! / waits).toBeCloseTo(1, 6);
     expect(downtimeByOrigin.line!.mean! / (8766 * HOUR * waits)).toBeCloseTo(1, 6);
   });
 
-  it("is cut by the kilometre where it is fibre: 1000 km away, 1.4 times a year", () => {
+  it("has a fiber cut rate proportional to distance: 1.4 per year at 1000 km", () => {
     const { spec } = scenario(region("mode: async, distance: 1000km, line: fibre"));
     expect(spec.replication!.line!.life.mean / (8766 * HOUR)).toBeCloseTo(1 / 1.4, 3);
     expect(scenario(region("mode: async, line: leased")).spec.replication!.line!.life.mean).toBe(222 * 24 * HOUR);
   });
 
-  it("says what cannot be", () => {
+  it("rejects impossible link settings", () => {
     const of = (replication: string, design = "hot-standby", more = "") =>
       problems(`architecture: ${design}\nreplication: {${replication}}\n${more}`).join("\n");
     expect(of("mode: async, line: fibre")).toContain("say the distance");

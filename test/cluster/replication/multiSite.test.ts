@@ -6,7 +6,7 @@ import { evaluateLongRun } from "../../scenario/answered.js";
 import { problems, scenario } from "../../scenario/catalogue.js";
 
 const YEAR = 8766 * 3600;
-// Only sites fail, unavailable 5 % and 10 % of the time.
+// Only the sites fail. They are unavailable 5% and 10% of the time.
 const [A, B] = [0.05, 0.1];
 const sites = (more = "") => `architecture: multi-site
 nodes: 4
@@ -24,28 +24,29 @@ function ask(text: string, how: Partial<Ask> = { method: "exact" }): Result {
 }
 
 describe("sites that all serve", () => {
-  it("are down when both are lost, and each that is lost loses what the other has not got yet", () => {
+  it("are down when both are lost, and each loss takes the writes not yet replicated", () => {
     const { unavailability, rpo } = ask(
       sites("replication: {mode: async, lag: {exponential: 60s}}\nobjectives: {rpo: 60s}"),
     );
     expect(unavailability.mean!).toBeCloseTo(A * B, 9);
-    // The last one that serves loses nothing to anybody, but its own newest writes are gone with it all the same.
+    // The last serving site has nobody to replicate to, but its newest writes are still lost with it.
     const losses = 8766 * ((1 - A) / 95 + (1 - B) / 90);
     expect(rpo!.violationsPerYear.mean! / (losses * Math.exp(-1))).toBeCloseTo(1, 6);
   });
 
-  it("with every write at both, stand still when one is lost, until it is given up or back", () => {
+  it("stall synchronous writes when one is lost, until it times out or returns", () => {
     const { unavailability, downtimeByOrigin, rpo } = ask(
       sites("replication: {mode: sync, stall: {exponential: 1h}}\nobjectives: {rpo: 0s}"),
     );
-    // By hand: what waits ends by the stall (1/h), the return of the lost one, or the loss of the other one, which is down then.
+    // By hand: the wait ends with the stall timeout (1/h), the return of the lost site, or the loss of the other, which
+    // is an outage.
     const waits = ((1 - A) * (1 - B)) / 95 / (1 + 1 / 5 + 1 / 90) + ((1 - A) * (1 - B)) / 90 / (1 + 1 / 10 + 1 / 95);
     expect(downtimeByOrigin.replication!.mean! / YEAR / waits).toBeCloseTo(1, 6);
     expect(unavailability.mean!).toBeCloseTo(A * B + waits, 6);
     expect(rpo!.violationsPerYear.mean).toBe(0);
   });
 
-  it.each(["multi-site", "hot-standby"])("of one node each are lost with it: %s", (architecture) => {
+  it.each(["multi-site", "hot-standby"])("are lost with their only node: %s", (architecture) => {
     const pair = (mode: string) => `architecture: ${architecture}
 nodes: 2
 service: {need: 1}
@@ -59,7 +60,7 @@ ${architecture === "multi-site" ? "" : "recovery: {detect: immediate, declare: i
 replication: {mode: ${mode}}
 objectives: {rpo: 0s}
 `;
-    // Each that is lost while the other one writes: until that goes on alone, the lost one is back, or both are lost.
+    // Each loss while the other site writes stalls it until it continues alone, the lost one returns, or both are lost.
     const serving = architecture === "multi-site" ? 2 : 1;
     const waits = (serving * 0.9 * 0.9) / 90 / (1 + 1 / 10 + 1 / 90);
     const { downtimeByOrigin } = ask(pair("sync, stall: {exponential: 1h}"));
@@ -69,7 +70,7 @@ objectives: {rpo: 0s}
     expect(rpo!.violationsPerYear.mean! / (8766 * 2 * (0.9 / 90))).toBeCloseTo(1, 6);
   });
 
-  it("lose what clients of a lost one ask for until that is known, and they have found another", () => {
+  it("lose the requests of a lost site's clients until the loss is detected and they are redirected", () => {
     const text = `architecture: multi-site
 nodes: 2
 state: stateless
@@ -78,7 +79,8 @@ sites:
   - {name: a, nodes: 1, life: {exponential: 10000h}, repair: {exponential: 10h}, detection: {exponential: 1h}, redirect: {exponential: 2h}, restart: immediate}
   - {name: b, nodes: 1, fails: false}
 `;
-    // Half of the requests, until it is known, and then, where it is still lost (10 in 11), until they turn elsewhere or it is back.
+    // Half of the requests are lost until detection and then, if the site is still down (10 in 11), until clients move
+    // or it returns.
     const astray = (1 + 10 / 11 / (1 / 2 + 1 / 10)) / 2 / 10_010;
     expect((1 - ask(text).served.mean!) / astray).toBeCloseTo(1, 3);
     const misplaced = text.replace(
@@ -89,7 +91,7 @@ sites:
     expect(problems(text.replace("multi-site", "hot-standby")).join()).toContain("it is a step of recovery:");
   });
 
-  it("are two halves, and lag, unless told otherwise", () => {
+  it("default to two halves with asynchronous replication", () => {
     const { understood, design } = (() => {
       const found = designOf(scenario("architecture: multi-site\nnodes: 5"));
       if ("complaints" in found) throw new Error("refused");
@@ -99,7 +101,7 @@ sites:
     expect(design.recoveryPoint).toBe("copy");
   });
 
-  it("must be able to do without any of them", () => {
+  it("must be able to survive the loss of any one site", () => {
     expect(problems("architecture: multi-site\nreplication: {mode: async, maxLag: 1s}").join()).toContain(
       "nobody is promoted",
     );

@@ -23,15 +23,17 @@ replication: {${replication}}
 ${more}`;
 
 /**
- * Of a pair by hand, per hour: both work; the standby is lost and writes wait for it; one serves alone; nobody does. Where `old` copies are
- * promoted, whoever is back first serves; else only the one that served alone does, and a standby that is back before waits for it.
+ * Solves a pair by hand, with hourly rates. The states are: both work, the standby is lost and writes wait for it, one
+ * serves alone, and none serves. If `old` replicas are promoted, whichever node returns first serves. Otherwise only
+ * the one that served alone can, and a standby that returns earlier waits for it.
  */
 function byHand(life: number, repair: number, stall: number, old = false) {
   const [l, m, s] = [1 / life, 1 / repair, 1 / stall];
-  // Relative to both working. What waits: S(m + s + l) = l. Both lost while it waited: N·2m = l·S.
+  // Relative to both working. Writes wait: S(m + s + l) = l. Both lost while writes waited: N·2m = l·S.
   const waits = l / (m + s + l);
   const alike = (l * waits) / (2 * m);
-  // Both lost after one served alone: D·2m = l(A + E), and of those the old copy is back: E(m + l) = m·D, or serves at once: E = 0.
+  // Both lost after one served alone: D·2m = l(A + E). The stale replica then returns and waits, E(m + l) = m·D, or
+  // serves at once, E = 0.
   const back = old ? 0 : m / (m + l);
   const lost = l / (2 * m - l * back);
   // Both work again: 2l = m(S + A + E).
@@ -41,53 +43,54 @@ function byHand(life: number, repair: number, stall: number, old = false) {
   return { both: 1 / all, waits: waits / all, alone: alone / all, none: none / all };
 }
 
-describe("a standby with a copy of its own", () => {
-  it("that every write waits for stops writes when it is lost, until they go on alone", () => {
+describe("a standby with its own replica", () => {
+  it("stalls synchronous writes when it is lost, until they continue alone", () => {
     const known = byHand(100, 10, 2);
     const { unavailability, downtimeByOrigin } = ask(pair("mode: sync, stall: {exponential: 2h}"));
     expect(unavailability.mean! / (known.waits + known.none)).toBeCloseTo(1, 9);
     expect(downtimeByOrigin.replication!.mean! / (8766 * HOUR * known.waits)).toBeCloseTo(1, 9);
   });
 
-  it("that takes over although others wrote while it was away loses that, and is back sooner", () => {
+  it("recovers sooner but loses writes if it is promoted after missing them", () => {
     const known = byHand(100, 10, 2, true);
     const of = (rpo: string) => ask(pair("mode: semi-sync, stall: {exponential: 2h}", `objectives: {rpo: ${rpo}}`));
     const { unavailability, rpo } = of("0s");
     expect(unavailability.mean! / (known.waits + known.none)).toBeCloseTo(1, 9);
     expect(known.none).toBeLessThan(byHand(100, 10, 2).none);
-    // The one that served alone is lost, and in half of the cases the other one is back first.
+    // The node that served alone fails, and in half of the cases the other returns first.
     const losses = (8766 * known.alone) / 100 / 2;
     expect(rpo!.causes.alone!.perYear.mean! / losses).toBeCloseTo(1, 9);
-    // As old as the absence has lasted, of which a repair without memory says nothing.
+    // The lag equals the length of the absence so far, which is exponential because repairs are memoryless.
     expect(of("5h").rpo!.violationsPerYear.mean! / (losses * Math.exp(-5 / 10))).toBeCloseTo(1, 9);
     expect(ask(pair("mode: sync, stall: {exponential: 2h}", "objectives: {rpo: 0s}")).rpo!.violationsPerYear.mean).toBe(
       0,
     );
   });
 
-  it("loses what its server wrote alone where the place of that is destroyed, however it follows", {
+  it("loses the writes that its server made alone if that server's site is destroyed, in any mode", {
     tags: "deep",
   }, () => {
     const place = (name: string) =>
       `{name: ${name}, nodes: 1, destroys: true, life: {exponential: 100h}, repair: {exponential: 10h}, restart: immediate}`;
     const text = `${pair("mode: async").replace("exponential: 100h", "exponential: 1e9h")}\nsites: [${place("a")}, ${place("b")}]`;
-    // One is away for 2l/m of the time that both are there, both for l/2m of that.
+    // One is down for 2l/m of the time that both are up, and both for l/2m of that.
     const one = (2 * 10) / 100;
     const away = one / (1 + one + (one * 10) / 200);
     expect(ask(text).rpo!.causes.alone!.perYear.mean! / ((8766 / 100) * away)).toBeCloseTo(1, 5);
   });
 
-  it("the simulation covers that", () => {
+  it("lies within the simulation's confidence interval", () => {
     const known = byHand(100, 10, 2);
     const { unavailability } = ask(pair("mode: drbd-c, stall: {exponential: 2h}"), { method: "crude", level: 0.999 });
     expect(unavailability.low).toBeLessThan(known.waits + known.none);
     expect(unavailability.high).toBeGreaterThan(known.waits + known.none);
   });
 
-  it("lags further behind over a line that loses packets: 600 km with a loss of 1 in 10 000 carry 17.4 MB/s", () => {
+  it("lags more over a lossy link: 600 km at a loss of 1 in 10,000 carry 17.4 MB/s", () => {
     const queue = "mode: async, writes: 10MB/s, link: 125MB/s, burst: 10MB, distance: 600km";
     const meanOf = (more: string) => ask(pair(queue + more)).rpo!.lossPerIncident!.mean.mean!;
-    // 840 km of fibre take 4.2 ms; 1460 bytes a segment, over the way there and back and the root of the loss (the Mathis equation).
+    // 840 km of fiber take 4.2 ms. The throughput is 1460 bytes per segment divided by the round trip and the square
+    // root of the loss (the Mathis equation).
     const carried = 1460 / (0.0084 * 0.01);
     expect(meanOf("")).toBeCloseTo(10e6 / 115e6 + 0.0042, 9);
     expect(meanOf(", loss: 0.01%")).toBeCloseTo(10e6 / (carried - 10e6) + 0.0042, 9);
@@ -95,7 +98,7 @@ describe("a standby with a copy of its own", () => {
     expect(problems(pair("mode: async, loss: 1%"))[0]).toContain("say writes, link and burst");
   });
 
-  it("that lags behind loses what it lacks at each takeover, and stops nothing", () => {
+  it("loses its lag at each failover if it is asynchronous, and never stalls writes", () => {
     const { both, waits, none } = byHand(100, 10, 1e-9);
     const { unavailability, rpo } = ask(pair("mode: async, lag: {exponential: 60s}", "objectives: {rpo: 60s}"));
     expect(unavailability.mean! / none).toBeCloseTo(1, 6);
@@ -105,14 +108,14 @@ describe("a standby with a copy of its own", () => {
     expect(rpo!.lossPerIncident!.mean.mean).toBe(60);
   });
 
-  it("lags as long as bursts queue for the line: 1 GB at a time, 50 of 100 MB/s used, 20 s", () => {
+  it("lags by the queueing time of bursts: 1 GB bursts at 50 of 100 MB/s give 20 s", () => {
     const { rpo } = ask(pair("mode: async, writes: 50MB/s, link: 100MB/s, burst: 1GB", "objectives: {rpo: 60s}"));
     expect(rpo!.lossPerIncident!.mean.mean).toBeCloseTo(20, 9);
     expect(rpo!.lossPerIncident!.p95.mean).toBeCloseTo(20 * Math.log(20), 6);
   });
 
-  it("that is far away is older by the way there, and makes a write wait there and back", () => {
-    // 5 µs/km on a line 1.4 times as long: 1000 km are 7 ms there, 14 ms there and back.
+  it("adds the one-way latency to its lag, and the round trip to a synchronous write", () => {
+    // At 5 µs/km on a cable 1.4 times as long, 1000 km take 7 ms one way and 14 ms for the round trip.
     const { rpo } = ask(pair("mode: async, lag: {exponential: 1s}, distance: 1000km", "objectives: {rpo: 1s}"));
     expect(rpo!.lossPerIncident!.mean.mean).toBeCloseTo(1.007, 9);
     expect(rpo!.lossPerIncident!.p50.mean).toBeCloseTo(0.007 + Math.LN2, 9);
@@ -124,7 +127,7 @@ describe("a standby with a copy of its own", () => {
     expect(told("15ms")).toEqual([]);
   });
 
-  it("that is too old is promoted by a person only", () => {
+  it("is promoted only by an operator if it lags too much", () => {
     const of = (maxLag: string) => ask(pair(`mode: async, lag: {exponential: 60s}, maxLag: ${maxLag}`)).downtimeByPhase;
     const share = 1 - Math.exp(-1);
     const byPeople = ask(pair("mode: async, lag: {exponential: 60s}").replace("coverage: 100%", `coverage: ${share}`));
@@ -132,13 +135,13 @@ describe("a standby with a copy of its own", () => {
     expect(of("1h").manualRecovery?.mean ?? 0).toBeLessThan(1e-9);
   });
 
-  it("loses no more than maxLag by itself, and more where a person promotes it before the server is back", () => {
+  it("loses at most maxLag automatically, and more if an operator promotes it before the server returns", () => {
     const [life, lag, coverage] = [1e7, 60, 0.7];
     const text = (rpo: number) =>
       pair("mode: async, lag: {exponential: 60s}, maxLag: 60s", `objectives: {rpo: ${rpo}s}`)
         .replace("exponential: 100h", `exponential: ${life}h`)
         .replace("coverage: 100%", `coverage: ${coverage}`);
-    // A person takes 5 h and the repair 10 h, both without memory.
+    // An operator takes 5 h and the repair 10 h, both memoryless.
     const byPerson = 10 / (10 + 5);
     const newer = coverage + (1 - coverage) * byPerson;
     const older = (seconds: number) => Math.exp(-seconds / lag);
@@ -147,7 +150,7 @@ describe("a standby with a copy of its own", () => {
     for (const seconds of [0, 30, 60, 90]) {
       const { rpo } = ask(text(seconds));
       expect(rpo!.violationsPerYear.mean! / ((8766 / life) * beyond(seconds))).toBeCloseTo(1, 4);
-      // Up to its mean an exponential comes to (1 − 2/e) of that, and beyond to 2/e.
+      // The values below an exponential's mean contribute (1 − 2/e) of the mean, and those above it 2/e.
       const sum = newer * (1 - 2 / Math.E) + (byPerson * 2) / Math.E;
       expect(rpo!.lossPerIncident!.mean.mean! / (lag * (sum / beyond(0)))).toBeCloseTo(1, 4);
       expect(rpo!.causes.takeover!.longestByItself).toBe(60);
@@ -158,7 +161,7 @@ describe("a standby with a copy of its own", () => {
     expect(rpo!.violationsPerYear.high).toBeGreaterThan(0.98 * known);
   });
 
-  it("that is always new enough, or never, has one age", () => {
+  it("has a single loss size if its lag is always, or never, within maxLag", () => {
     const of = (maxLag: string) => ask(pair(`mode: async, lag: 30s, maxLag: ${maxLag}`)).rpo!;
     expect(of("1min").causes.takeover).toMatchObject({ longest: 30 });
     expect(of("1min").causes.takeover).not.toHaveProperty("longestByItself");
@@ -166,20 +169,20 @@ describe("a standby with a copy of its own", () => {
     expect(of("10s").lossPerIncident!.mean.mean).toBe(30);
   });
 
-  it("says what is lost at worst by itself, and by a person", () => {
+  it("reports the worst loss for automatic and for manual promotion", () => {
     const of = (maxLag: string) => worstLoss(ask(pair(`mode: async, lag: {uniform: [0s, 60s]}${maxLag}`)));
     expect(of(", maxLag: 20s")).toBe("20 s at worst by a takeover, 1 min if a person promotes an older copy");
     expect(of("")).toBe("1 min at worst, by a takeover: the copy that takes over lags behind");
   });
 
-  it("is never lost unseen, as whoever writes to it notices", () => {
+  it("never has a latent failure, because the primary notices", () => {
     const of = (latent: string) =>
       ask(pair("mode: async, lag: 1s", `standby: {latent: ${latent}, test: {exponential: 1000h}}`)).unavailability
         .mean!;
     expect(of("90%") / of("0%")).toBeCloseTo(1, 9);
   });
 
-  it("says what cannot be", () => {
+  it("rejects impossible replication settings", () => {
     const of = (replication: string, design = "active-passive") =>
       problems(`architecture: ${design}\nreplication: {${replication}}`).join("\n");
     expect(of("mode: sync, lag: 3s")).toContain("means nothing with sync");

@@ -16,7 +16,7 @@ const fails = (life: string, repair: string) =>
   `life: {exponential: ${life}}, repair: {exponential: ${repair}}, detection: immediate, restart: immediate`;
 
 describe("failure domains", () => {
-  it("within one another: a server works while its rack, its room and its feed do, each by itself", {
+  it("nest: a server works while its rack, room and power feed all do, each independently", {
     tags: "deep",
   }, () => {
     const text = `architecture: single
@@ -44,13 +44,13 @@ sites:
 ${["a", "b", "c"].map((name) => `  - {name: ${name}, kind: zone, nodes: ${nodes}, ${fails("300h", "10h")}}`).join("\n")}
 `;
 
-  it.each([1, 2])("a service over three zones of %i nodes is down while two of the zones are", (nodes) => {
+  it.each([1, 2])("a service across three zones of %i nodes is down while two zones are", (nodes) => {
     const q = 10 / 310;
     const { unavailability } = ask(zones(nodes), "exact");
     expect(unavailability.mean! / (3 * q * q * (1 - q) + q ** 3)).toBeCloseTo(1, 8);
   });
 
-  it("the simulation covers the exact figure", () => {
+  it("the simulation's confidence interval contains the exact value", () => {
     const exact = ask(zones(1), "exact").unavailability.mean!;
     const { low, high } = ask(zones(1), "crude").unavailability;
     expect(low).toBeLessThan(exact);
@@ -58,12 +58,13 @@ ${["a", "b", "c"].map((name) => `  - {name: ${name}, kind: zone, nodes: ${nodes}
   });
 
   /*
-   * One node, repaired in a mean of 1/m at rate m while its site is well; the site fails at rate d and is back at rate b. Where it
-   * is only out of reach, a repair begun goes on afterwards from the start, which with no memory changes nothing: states up,
-   * broken, dark and well before, dark and broken before. Where it is destroyed, both come back well.
+   * One node is repaired at rate m while its site is up. The site fails at rate d and returns at rate b. If it is only
+   * unreachable, the repair restarts afterwards, which changes nothing as it is memoryless. The states are up, broken,
+   * site down with a healthy node, and site down with a broken node. If the site is destroyed, the node returns healthy
+   * in both cases.
    */
   it.each([false, true])(
-    "what was broken when the site went is broken when it is back, unless it was destroyed (%s)",
+    "a node that was broken when its site failed is still broken afterwards, unless the site was destroyed (%s)",
     (destroys) => {
       const text = `architecture: single
 nodes: 1
@@ -83,7 +84,7 @@ sites: [{name: s, nodes: 1, destroys: ${destroys}, ${fails("150h", "30h")}}]
     },
   );
 
-  it("compared with a design whose sites are lost, one without says that it is spared that", { tags: "deep" }, () => {
+  it("a comparison warns that a design without sites is spared the site losses of another", { tags: "deep" }, () => {
     const of = (name: string) => {
       const found = designOf(scenario(`architecture: ${name}\nnodes: 4\nstate: stateless`));
       if ("complaints" in found) throw new Error(JSON.stringify(found.complaints));
@@ -96,7 +97,7 @@ sites: [{name: s, nodes: 1, destroys: ${destroys}, ${fails("150h", "30h")}}]
     expect(codes[1]).not.toContain("spared-the-site");
   });
 
-  it("crews of a site work at that site alone", () => {
+  it("a site's crews work only at that site", () => {
     const text = (crews: string) => `architecture: active-active
 nodes: 2
 service: {need: 1}
@@ -108,14 +109,14 @@ sites: [{name: a, nodes: 1, fails: false${crews}}, {name: b, nodes: 1, fails: fa
 `;
     const q = 50 / 150;
     expect(ask(text(", crews: 1"), "exact").unavailability.mean! / (q * q)).toBeCloseTo(1, 9);
-    // One crew for both: a machine repair model, p2/p0 = 2·ρ².
+    // One crew for both is the machine repair model: p2/p0 = 2·ρ².
     const rho = 0.5;
     const both = (2 * rho * rho) / (1 + 2 * rho + 2 * rho * rho);
     expect(ask(text(""), "exact").unavailability.mean! / both).toBeCloseTo(1, 9);
   });
 });
 
-it("of sites that hold no nodes yet only that is said", () => {
+it("sites without node counts report only that error", () => {
   expect(problems("architecture: active-active\nsites: [Berlin, München]\n")).toEqual([
     expect.stringContaining("sites[0].nodes: is missing"),
     expect.stringContaining("sites[1].nodes: is missing"),

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { evaluateLongRun } from "../../scenario/answered.js";
 import { problems } from "../../scenario/catalogue.js";
 
-// Only zones fail, unavailable 5, 10 and 20 % of the time; two votes of three go on.
+// Only the zones fail. They are unavailable 5%, 10% and 20% of the time, and two votes of three are a quorum.
 const [A, B, C] = [0.05, 0.1, 0.2];
 const across = (place: string) => `horizon: 30d
 architecture: active-passive
@@ -22,18 +22,18 @@ function solved(text: string) {
   return evaluateLongRun(text, { method: "exact" });
 }
 
-describe("a pair and a witness", () => {
+describe("a pair with a witness", () => {
   it.each([
     ["a", A],
     ["b", B],
     ["c", A * B + A * C + B * C - 2 * A * B * C],
-  ])("which stands in zone %s and is lost with it", (place, known) => {
+  ])("loses the witness together with its zone %s", (place, known) => {
     const { unavailability, downtimeByPhase } = solved(across(place));
     expect(unavailability.mean!).toBeCloseTo(known, 10);
     expect(downtimeByPhase.quorumLost!.mean! / (8766 * 3600)).toBeCloseTo(known, 8);
   });
 
-  it("in a node's own zone are warned of, and in a third one are not", () => {
+  it("warns if the witness shares a node's zone, but not if it is in a third", () => {
     const fate = (place: string) => solved(across(place)).warnings.filter(({ code }) => code === "witness-shares-fate");
     expect(fate("a").map(({ text }) => text)).toEqual([
       "the witness stands in zone a: it is lost together with the nodes there",
@@ -41,7 +41,7 @@ describe("a pair and a witness", () => {
     expect(fate("c")).toEqual([]);
   });
 
-  it("need a zone that there is", () => {
+  it("rejects an unknown zone for the witness", () => {
     expect(problems(across("cellar")).join()).toContain('no domain is called "cellar"; there are a, b, c');
   });
 });

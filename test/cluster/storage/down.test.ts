@@ -22,7 +22,7 @@ storage: {kind: ceph, unreadable: 0%, ${storage}}`),
 const solved = (storage: string): Figures =>
   exactFigures(designed(storage).design.model, 8766 * HOUR, { insight: false });
 
-/** Means in hours. */
+/** Mean times in hours. */
 interface Times {
   readonly life: number;
   readonly rebuild: number;
@@ -37,12 +37,12 @@ const written = (units: number, survives: number, minimum: number, t: Times): st
   return `units: ${units}, survives: ${survives}, minimum: ${minimum}, life: ${law(t.life)}, rebuild: ${law(t.rebuild)}, restore: ${law(t.restore)}, down: {every: ${law(t.every)}, lasts: ${law(t.lasts)}, out: ${law(t.out)}}`;
 };
 
-/** How many units are whole, gone, down, and down and given up. */
+/** The number of units that are healthy, lost, down, and down and marked out. */
 type State = readonly [number, number, number, number];
 
 /**
- * The chain by hand: what can happen to units that are alike, as the words of the scenario have it. Returns the share of time in which
- * the data is lost, and in which it is there but too few units are. Solved by sweeps until nothing moves.
+ * Solves the chain of identical units by hand, following the scenario's definitions, with Gauss-Seidel sweeps. Returns
+ * the fraction of time in which the data is lost, and in which it is intact but too few units are reachable.
  */
 function byHand(units: number, survives: number, minimum: number, t: Times): { lost: number; short: number } {
   const lost = "lost";
@@ -87,12 +87,12 @@ function byHand(units: number, survives: number, minimum: number, t: Times): { l
 
 const QUICK: Times = { life: 300, rebuild: 20, restore: 50, every: 100, lasts: 5, out: 10 };
 
-describe("a unit that is only down", () => {
+describe("a storage unit that is only temporarily down", () => {
   it.each([
     [3, 2, 2],
     [2, 1, 2],
     [4, 1, 3],
-  ])("of %i units that survive %i losses, %i needed: the chain by hand", (units, survives, minimum) => {
+  ])("matches a hand-written chain for %i units that survive %i losses, with %i needed", (units, survives, minimum) => {
     const known = byHand(units, survives, minimum, QUICK);
     const { figures, unavailability, downtimeByPhase } = solved(written(units, survives, minimum, QUICK));
     expect(figures.dataLost!.mean! / known.lost).toBeCloseTo(1, 9);
@@ -101,7 +101,7 @@ describe("a unit that is only down", () => {
     expect(downtimeByPhase.storage!.mean! / (8766 * HOUR) / unavailability.mean!).toBeCloseTo(1, 6);
   });
 
-  it("costs redundancy and no rebuild: where none is lost, the data is there while k of n are, by the binomial law", () => {
+  it("reduces redundancy without a rebuild, so availability is binomial k of n if no unit is lost", () => {
     const calm = { ...QUICK, life: 1e15, out: 1e15 };
     const [up, down] = [100 / 105, 5 / 105];
     const { unavailability, figures } = solved(written(3, 2, 2, calm));
@@ -109,7 +109,7 @@ describe("a unit that is only down", () => {
     expect(figures.dataLost!.mean!).toBeLessThan(1e-12);
   });
 
-  it("is seen alike by the simulation", () => {
+  it("gives the same result in simulation", () => {
     const text = written(3, 2, 2, QUICK);
     const { scenario, design } = designed(text);
     const exact = solved(text);
@@ -120,7 +120,7 @@ describe("a unit that is only down", () => {
     }
   });
 
-  it("says what cannot be, and has defaults of its kind", () => {
+  it("rejects impossible settings, and has defaults for each kind of storage", () => {
     const of = (storage: string) => problems(`architecture: single\nstorage: {${storage}}`).join("\n");
     expect(of("kind: ceph, minimum: 4")).toContain("there are only 3");
     expect(of("kind: raid, minimum: 5")).toContain("6 are needed to read the data");

@@ -17,7 +17,7 @@ takeover: immediate
 coverage: 100%
 objectives: {rpo: 1h}
 `;
-/** A disk lost once in 1000 h and restored in 50 h; a deletion once in 960 h, over after 40 h. */
+/** A disk is lost once in 1000 h and restored in 50 h. A deletion happens once in 960 h and is over after 40 h. */
 const disk =
   "storage: {kind: local, life: {exponential: 1000h}, rebuild: {exponential: 1h}, restore: {exponential: 50h}}\n";
 const deletion = "corruption: {every: {exponential: 960h}, found: {exponential: 10h}, restore: {exponential: 30h}}\n";
@@ -28,11 +28,11 @@ const worst = ({ rpo }: Result) => ({
   max: rpo?.lossPerIncident?.max,
 });
 
-describe("how much is lost at an incident", () => {
-  it("is the last backup's with the storage and by a deletion: nightly, of 3 h, 27 h at worst", () => {
+describe("data lost per incident", () => {
+  it("goes back to the last backup after storage loss or deletion: at most 27 h for a nightly backup that takes 3 h", () => {
     const answered = ask(`${pair}${disk}${deletion}backup: {every: 24h, takes: 3h}`);
     expect(worst(answered)).toEqual({ storage: 27 * HOUR, corruption: 27 * HOUR, max: 27 * HOUR });
-    // Each age from 3 h to 27 h alike: none within 1 h.
+    // The age is uniform from 3 h to 27 h, so it is never within 1 h.
     const { violationsPerYear, causes, lossPerIncident } = answered.rpo!;
     expect(causes.storage!.perYear.mean! / (YEAR / (1050 * HOUR))).toBeCloseTo(1, 6);
     expect(causes.corruption!.perYear.mean! / (YEAR / (1000 * HOUR))).toBeCloseTo(1, 6);
@@ -40,13 +40,13 @@ describe("how much is lost at an incident", () => {
     expect(lossPerIncident!.p95.mean! / HOUR).toBeCloseTo(3 + 0.95 * 24, 6);
   });
 
-  it("is minutes where the log is shipped; a snapshot saves from a deletion, and is lost with the storage", () => {
+  it("is minutes with log shipping; a snapshot covers a deletion but is lost with the storage", () => {
     const logged = ask(`${pair}${disk}${deletion}backup: {every: 24h, takes: 3h, logs: {every: 5min, takes: 30s}}`);
     expect(worst(logged)).toEqual({ storage: 330, corruption: 330, max: 330 });
     expect(logged.rpo!.verdict).toBe("met");
     const snapped = ask(`${pair}${disk}${deletion}backup: {every: 24h, takes: 3h, snapshots: 1h}`);
     expect(worst(snapped)).toEqual({ storage: 27 * HOUR, corruption: HOUR, max: 27 * HOUR });
-    // Storage alone exceeds an hour; of all incidents, a deletion loses less in 1000⁻¹ of 1000⁻¹ + 1050⁻¹.
+    // Only storage loss exceeds an hour. Deletions, which lose less, are 1000⁻¹ / (1000⁻¹ + 1050⁻¹) of all incidents.
     const { violationsPerYear, lossPerIncident } = snapped.rpo!;
     expect(violationsPerYear.mean! / (8766 / 1050)).toBeCloseTo(1, 6);
     const share = 1050 / 2050;
@@ -67,7 +67,7 @@ sites:
   it.each([
     ["backup-and-restore", 1],
     ["active-passive", 2],
-  ])("of %s is everything where the room that burns holds the backup too", (design, nodes) => {
+  ])("is everything in %s if the destroyed room also holds the backup", (design, nodes) => {
     const of = (backup: string) => ask(`architecture: ${design}\n${calm}${rooms(backup, nodes)}`);
     const beside = of("in: A");
     expect(beside.rpo!.causes.everything!.perYear.mean! / 8.766).toBeCloseTo(1, 6);
@@ -82,7 +82,7 @@ sites:
     }
   });
 
-  it("storage that burns with its room is restored once the room is back, unless it burns again meanwhile", () => {
+  it("storage destroyed with its room is restored once the room is back, unless it is destroyed again first", () => {
     const text = `${pair}storage: {kind: local, life: {exponential: 1000000000y}, rebuild: {exponential: 1h}, restore: {exponential: 50h}, in: A}
 backup: {in: A}
 sites:
@@ -101,7 +101,7 @@ sites:
     expect(known!.mean!).toBeLessThan(seen!.high);
   });
 
-  it("is the same for one server that works on storage; without any, what is lost with it is gone", () => {
+  it("is the same for a single server with storage; without storage, its data is lost with it", () => {
     const { rpo } = ask(`architecture: single\n${calm}${disk}`);
     expect(rpo!.causes.storage!.perYear.mean! / (8766 / 1050)).toBeCloseTo(1, 6);
     expect(rpo!.violationsPerYear.mean).toBe(rpo!.causes.storage!.perYear.mean);
@@ -110,7 +110,7 @@ sites:
     expect(alone.objectives.find(({ name }) => name === "rpo")!.got).not.toContain("not known");
   });
 
-  it("says what cannot be", () => {
+  it("rejects impossible backup settings", () => {
     const of = (backup: string) => problems(`architecture: backup-and-restore\nbackup: {${backup}}`).join("\n");
     expect(of("in: cellar")).toContain("there are no sites:");
     expect(of("logs: 0s")).toContain("longer than nothing");

@@ -17,8 +17,8 @@ const disks = (units: number, survives: number, more = "") =>
 const single = (storage: string, more = "") =>
   `architecture: single\nnodes: 1\n${calm}\nstorage: {${storage}}\n${more}`;
 
-describe("storage that all nodes work on", () => {
-  it("loses data when more units are lost than it survives, or the last copy cannot be read: two disks by hand", () => {
+describe("shared storage", () => {
+  it("loses data if too many units fail or the last copy is unreadable, matching two disks solved by hand", () => {
     const [l, m, pu] = [1 / 1000, 1 / 20, 0.1];
     // m0 = 1/2λ + (1 − p)·m1, m1 = 1/(λ + μ) + μ/(λ + μ)·m0.
     const back = m / (l + m);
@@ -27,7 +27,7 @@ describe("storage that all nodes work on", () => {
     expect(figures.timeToDataLoss!.mean! / (known * HOUR)).toBeCloseTo(1, 9);
   });
 
-  it("is not all that loses data: a server that is rebuilt from its last backup has lost what it had", () => {
+  it("is not the only source of data loss: a server rebuilt from its backup loses data too", () => {
     const text = `architecture: backup-and-restore
 node: {failures: {hardware: {life: {exponential: 5000h}, detection: immediate}}}
 backup: {every: 24h, takes: 1h, declare: {exponential: 1h}, provision: {exponential: 1h}, restore: {exponential: 3h}}
@@ -39,7 +39,7 @@ storage: {${disks(2, 0, ", unreadable: 0%")}}\n`;
     expect(seen.high).toBeGreaterThan(HOUR / perHour);
   });
 
-  it("is down from the loss of data until the backup is back, and for nothing else", () => {
+  it("is down only from a data loss until the backup is restored", () => {
     const { figures, unavailability, outagesPerYear, downtimeByPhase, downtimePerYear } = ask(
       single(disks(4, 1, ", unreadable: 0%")),
     );
@@ -52,14 +52,14 @@ storage: {${disks(2, 0, ", unreadable: 0%")}}\n`;
   const heads =
     "kind: san, units: 1, survives: 0, life: {exponential: 1000000000y}, rebuild: {exponential: 1h}, rebuilds: 1, unreadable: 0%, restore: {exponential: 1h}, head: {life: {exponential: 990h}, repair: {exponential: 10h}}";
 
-  it("is out of reach, not lost, while its head is down", () => {
+  it("is unavailable, but not lost, while its head is down", () => {
     const { unavailability, figures } = ask(single(heads));
     expect(unavailability.mean!).toBeCloseTo(0.01, 9);
     expect(figures.dataLost!.mean!).toBeLessThan(1e-12);
   });
 
   it.each(["active-passive", "n+1", "active-active"])(
-    "takes down every service of %s, and the simulation sees it",
+    "takes down every service of %s, and the simulation agrees",
     (design) => {
       const text = `architecture: ${design}\nnodes: 3\nnode: {failures: {hardware: {life: {exponential: 500h}, repair: {exponential: 10h}}}}
 detection: {exponential: 1min}\ntakeover: {exponential: 5min}\ncoverage: 100%\nstorage: {${heads}}\n`;
@@ -74,7 +74,8 @@ detection: {exponential: 1min}\ntakeover: {exponential: 5min}\ncoverage: 100%\ns
           expect(known!.mean!).toBeLessThan(seen!.high);
         }
       }
-      // What a service is down a year is its outages times their mean length, which paths measure one by one.
+      // A service's yearly downtime is its number of outages times their mean duration, which path observers measure
+      // individually.
       const { outagesPerYear, downtimePerYear } = crude.perService;
       const together = outagesPerYear.mean! * crude.outageDuration!.mean.mean!;
       expect(together / downtimePerYear.mean!).toBeGreaterThan(0.97);
@@ -82,7 +83,7 @@ detection: {exponential: 1min}\ntakeover: {exponential: 5min}\ncoverage: 100%\ns
     },
   );
 
-  it("goes with the domain that it stands in", { tags: "deep" }, () => {
+  it("goes down with its failure domain", { tags: "deep" }, () => {
     const text = (place: string) => `architecture: active-active\nnodes: 2\nservice: {need: 1}\n${calm}
 storage: {${heads.replace("990h", "1000000000y")}, in: ${place}}
 sites:
@@ -93,7 +94,7 @@ sites:
     expect(ask(text("b")).unavailability.mean!).toBeLessThan(1e-8);
   });
 
-  it("says what cannot be", () => {
+  it("rejects impossible storage settings", () => {
     const of = (storage: string) => problems(`architecture: single\nstorage: {${storage}}`).join("\n");
     expect(of("kind: raid, units: 4, survives: 4")).toContain("leave nothing to read");
     expect(of("kind: ceph, survives: 5")).toContain("5 of 3 lost leave nothing to read");

@@ -19,8 +19,8 @@ ${more}
 `;
 const SAN = "volume: {kind: san, detach: 5s, attach: 15s, log: 9GB, replay: 100MB/s}";
 
-describe("what a service with data waits for before it serves again", () => {
-  it("is its storage and its log: of 95 s 30 s start, 20 s to have the disk, 45 s replay on average", {
+describe("the volume delay of a stateful service", () => {
+  it("adds storage and log time: 95 s is 30 s to start, 20 s to move the disk and a mean of 45 s to replay", {
     tags: "deep",
   }, () => {
     const seconds = (more: string) => {
@@ -33,7 +33,7 @@ describe("what a service with data waits for before it serves again", () => {
     expect(notes.join("\n")).toContain("1.58 min on average: 30 s start, 5 s detach, 15 s attach, 45 s replay");
   });
 
-  it("lasts longest where the crash comes just before a checkpoint: anything from 50 s to 140 s alike", () => {
+  it("is longest for a crash just before a checkpoint: outages are uniform from 50 s to 140 s", () => {
     const { outageDuration } = ask(pair(SAN).replace("1000000h", "10000h"), { method: "crude", ...MOST });
     const { p5, p50 } = outageDuration!;
     for (const [quantile, known] of [
@@ -45,7 +45,7 @@ describe("what a service with data waits for before it serves again", () => {
     }
   });
 
-  it("is the log alone where the service starts again in place, and nothing for one without data", () => {
+  it("is only the log replay for a restart in place, and nothing without data", () => {
     const text = (more: string) => `architecture: single
 node: {failures: {os: {life: {exponential: 1000h}, repair: {exponential: 100s}, recovery: in-place, crew: false}}}
 detection: immediate
@@ -59,7 +59,7 @@ ${more}`;
     expect(down("")).toBeCloseTo(100, 4);
   });
 
-  it("says what cannot be", () => {
+  it("rejects impossible volume settings", () => {
     const of = (more: string) => problems(pair(more)).join("\n");
     expect(of("volume: local")).toContain("nobody can take over");
     expect(of("volume: drbd")).toContain("replication: {mode: drbd-c}");

@@ -5,16 +5,16 @@ import { ageAtInterruption } from "../../../src/study/work/checkpoints/interrupt
 const MIN = 60;
 const DAY = 1440 * MIN;
 
-describe("the best interval between checkpoints of 5 min, with a failure a day", () => {
+describe("the optimal interval for 5 min checkpoints with one failure a day", () => {
   const best = optimum(5 * MIN, DAY);
 
-  it("is Young's 120 min to first order, Daly's to third, and 116.690073327 min", () => {
+  it("is 116.690073327 min, which Young's formula gives to first order (120 min) and Daly's to third", () => {
     expect(young(5 * MIN, DAY) / MIN).toBeCloseTo(120, 12);
     expect(Math.abs(daly(5 * MIN, DAY) - best)).toBeLessThan(0.001 * MIN);
     expect(best / MIN).toBeCloseTo(116.690073327, 8);
   });
 
-  it("makes 91.2605631379 % of the time work that lasts, where it takes 10 min to begin again", () => {
+  it("gives 91.2605631379% effective time with a 10 min restart", () => {
     const cycle = DAY * Math.exp(10 / 1440);
     expect(savedPerRun({ every: best, stall: 5 * MIN, lag: 0 }, DAY) / cycle).toBeCloseTo(0.912605631379, 12);
   });
@@ -25,17 +25,20 @@ it.each([
   [300, 7000],
   [300, 300],
   [3000, 300],
-])("no interval saves more than the best, for checkpoints of %d s and failures %d s apart", (stall, between) => {
-  const saved = (every: number) => savedPerRun({ every, stall, lag: 0 }, between);
-  const best = optimum(stall, between);
-  for (const factor of [0.5, 0.9, 0.99, 1.01, 1.1, 2]) expect(saved(factor * best)).toBeLessThan(saved(best));
-});
+])(
+  "no interval saves more work than the optimal one, for %d s checkpoints and failures %d s apart",
+  (stall, between) => {
+    const saved = (every: number) => savedPerRun({ every, stall, lag: 0 }, between);
+    const best = optimum(stall, between);
+    for (const factor of [0.5, 0.9, 0.99, 1.01, 1.1, 2]) expect(saved(factor * best)).toBeLessThan(saved(best));
+  },
+);
 
 it.each([
   { every: 3600, stall: 300, lag: 0 },
   { every: 600, stall: 0, lag: 60 },
   { every: 600, stall: 5, lag: 900 },
-])("the mean work saved is that of runs of every length, each counted: %o", (plan) => {
+])("the mean saved work matches numerical integration over run lengths: %o", (plan) => {
   const between = 5000;
   const step = 0.5;
   let sum = 0;
@@ -47,7 +50,7 @@ it.each([
 it.each([
   { every: 3600, stall: 300, lag: 0 },
   { every: 600, stall: 5, lag: 900 },
-])("what an interruption undoes is the rest of runs of every length: %o", (plan) => {
+])("the work lost at an interruption matches numerical integration over run lengths: %o", (plan) => {
   const between = 5000;
   const age = ageAtInterruption(plan, between);
   const step = 0.5;

@@ -10,7 +10,7 @@ const DAY = 24 * HOUR;
 
 const ask = (text: string, how: Partial<Ask> = {}) => answered(text, { method: "crude", level: 0.999, ...how });
 
-/** 24 servers of which one fails a day; it is replaced at once, and the job begins again after 10 min. */
+/** 24 servers, of which one fails per day. It is replaced at once, and the job restarts after 10 min. */
 const daily = (checkpoints: string, more = "") => `architecture: training
 nodes: 24
 node: {failures: {gpu: {life: {exponential: 24d}, repair: immediate, crew: false}}}
@@ -21,7 +21,7 @@ horizon: 2y
 checkpoints: {restart: 10min, ${checkpoints}}
 ${more}`;
 
-/** One server that never fails, and slows down. */
+/** One server that never fails but slows down. */
 const slowing = (stragglers: string, checkpoints: string) => `architecture: training
 nodes: 1
 node: {failures: {gpu: {life: {exponential: 1000000000y}, repair: immediate, crew: false}}}
@@ -38,10 +38,10 @@ function expectCovers(result: Result, name: string, value: number): void {
   expect((high - low) / value, `${name} is known well`).toBeLessThan(0.1);
 }
 
-describe("a training job that a failure a day interrupts", () => {
+describe("a training job that is interrupted by one failure a day", () => {
   const cycle = DAY * Math.exp(10 / 1440);
 
-  it("with the best interval is at work 91.26 % of the time", () => {
+  it("has 91.26% effective time with the optimal interval", () => {
     const result = ask(daily("every: optimal, takes: 5min"));
     expect(result.figures.checkpointEvery!.mean! / MIN).toBeCloseTo(116.690073327, 8);
     expect(result.figures.youngEvery!.mean! / MIN).toBeCloseTo(120, 10);
@@ -55,11 +55,11 @@ describe("a training job that a failure a day interrupts", () => {
   it.each([
     ["forget their age", "{exponential: 24d}"],
     ["remember it", "{weibull: {shape: 2, mean: 24d}}"],
-  ])("is as seldom interrupted again while it stands still as idle nodes fail, where they %s", (_, life) => {
+  ])("is not interrupted again during a restart if idle nodes do not fail, where they %s", (_, life) => {
     const idle = daily("every: 2h, takes: 5min", "survivorsFailWhileDown: false").replace("{exponential: 24d}", life);
     const { unavailability, outageDuration } = ask(idle);
     expect(outageDuration!.max).toBeCloseTo(10 * MIN, 6);
-    // A day until one of the 24 fails, and 10 min without.
+    // It takes a day until one of the 24 fails, and the restart takes 10 min.
     const down = 10 / (1440 + 10);
     expect(unavailability.low).toBeLessThan(down);
     expect(unavailability.high).toBeGreaterThan(down);
@@ -72,7 +72,7 @@ describe("a training job that a failure a day interrupts", () => {
     expect(result.figures.checkpointTime!.mean).toBeNull();
   });
 
-  it("loses at each interruption what its RPO counts", () => {
+  it("loses at each interruption the work that its RPO counts", () => {
     const found = ask(daily("every: 2h, takes: 5min", "objectives: {rpo: 1h}"));
     const { rpo, figures, outagesPerYear } = found;
     expect(rpo!.verdict).toBe("missed");
@@ -84,17 +84,17 @@ describe("a training job that a failure a day interrupts", () => {
     );
   });
 
-  it("without checkpoints starts over", () => {
+  it("starts over if it has no checkpoints", () => {
     expectCovers(ask(daily("every: never, work: 2d").replace("2y", "4y")), "jobTakes", cycle * Math.expm1(2));
   });
 
-  it("saves nothing of a job longer than any year, from the first day that counts", { tags: "deep" }, () => {
+  it("saves almost nothing of a long job without checkpoints, from the first measured day", { tags: "deep" }, () => {
     const text = daily("every: never, work: 10d, takes: 5min").replace("2y", "1y");
     const exact = (10 * DAY) / Math.expm1(10) / cycle;
     const { low, high } = ask(text, { replications: 2000 }).figures.effectiveTime!;
     expect(low).toBeLessThan(exact);
     expect(high).toBeGreaterThan(exact);
-    // A job that is new on the first day has a day of work then that is not lost yet: 0.3 % of the year.
+    // A job that started on the first measured day would have a day of work not yet lost, which is 0.3% of the year.
     expect(high).toBeLessThan(0.002);
   });
 
@@ -108,20 +108,21 @@ describe("a training job that a failure a day interrupts", () => {
     expectCovers(found, "slowTime", (5 * HOUR) / cycle);
   });
 
-  it("is solved by the renewal formula where every law is memoryless", () => {
+  it("is solved by the renewal formula if all distributions are memoryless", () => {
     const text = daily("every: 2h, takes: 5min, work: 30d").replace("restart: 10min", "restart: {exponential: 10min}");
     const { effectiveTime, jobTakes } = ask(text, { method: "exact" }).figures;
-    // What takes an exponential time to begin again is as near to it after a further failure as before.
+    // An exponential restart has the same remaining time after a further failure as before.
     const saved = (2 * HOUR) / Math.expm1((125 * MIN) / DAY) / (DAY + 10 * MIN);
     expect(effectiveTime!.mean! / saved).toBeCloseTo(1, 9);
     expect((jobTakes!.mean! * saved) / (30 * DAY)).toBeCloseTo(1, 9);
     expectCovers(ask(text), "effectiveTime", saved);
   });
 
-  // A server slows down 40 h after it is back, and is taken out after 20 h; of these the job is slow but for what passed before its restart of 4 h.
+  // A server slows down 40 h after it returns, and is removed 20 h later. The job is slow for those 20 h, minus any
+  // that fall within its 4 h restart.
   const slow = 20 - (4 - 40 * (1 - Math.exp(-4 / 40)));
 
-  it("waits for a slow node until it is found and taken out", () => {
+  it("waits for a slow node until it is found and removed", () => {
     const found = ask(
       slowing(
         "every: {exponential: 40h}, speed: 60%, found: 20h",
@@ -133,7 +134,7 @@ describe("a training job that a failure a day interrupts", () => {
     expect(Object.keys(found.downtimeByOrigin)).toEqual(["straggler"]);
   });
 
-  it("loses nothing to a slow node while a checkpoint is written, and never more time than there is", () => {
+  it("loses nothing to a slow node while writing a checkpoint, and never more than the total time", () => {
     const found = ask(
       slowing("every: {exponential: 40h}, speed: 60%, found: 20h", "every: 1s, takes: 9s, restart: 4h"),
     );
@@ -141,7 +142,7 @@ describe("a training job that a failure a day interrupts", () => {
     for (const [name, share] of Object.entries(shares)) expectCovers(found, name, share);
   });
 
-  it("is solved as it is simulated, its restart charged to what stopped it", () => {
+  it("gives the same result solved and simulated, with each restart attributed to what stopped the job", () => {
     const text = daily("every: 1h, takes: 5min", "service: {spares: 1}")
       .replace("nodes: 24", "nodes: 4")
       .replace("repair: immediate", "repair: {exponential: 3d}")
@@ -159,9 +160,9 @@ describe("a training job that a failure a day interrupts", () => {
   });
 });
 
-// Meta, "Revisiting Reliability in Large-Scale Machine Learning Research Clusters", HPCA 2025 (arXiv 2410.21680): 6.50 failures a
-// 1000 node-days, 8 GPUs a node, 5 min to begin again, checkpoints that cost nothing.
-describe("the clusters of Meta", { tags: "deep" }, () => {
+// Meta, "Revisiting Reliability in Large-Scale Machine Learning Research Clusters", HPCA 2025 (arXiv 2410.21680): 6.50
+// failures per 1000 node-days, 8 GPUs per node, a 5 min restart and free checkpoints.
+describe("Meta's published clusters", { tags: "deep" }, () => {
   const run = (nodes: number, every: string) =>
     ask(
       `architecture: training
@@ -187,9 +188,10 @@ checkpoints: {every: ${every}, takes: 0s, restart: 5min}`,
   it.each([
     [60 * MIN, 0.7, 1],
     [5 * MIN, 0.93, 2],
-  ])("16 000 GPUs with a checkpoint every %d s are at work %d of the time", (every, published, digits) => {
+  ])("16,000 GPUs with a checkpoint every %d s have an effective time of %d", (every, published, digits) => {
     const between = DAY / (2000 * 0.0065);
-    // Theirs, E[ETTR] = 1 − N·r·(u0 + Δt/2), is the first order of the renewal formula, which the simulation covers.
+    // Their formula, E[ETTR] = 1 − N·r·(u0 + Δt/2), is the first-order approximation of the renewal formula, which the
+    // simulation matches.
     expect(Number((1 - (5 * MIN + every / 2) / between).toFixed(digits))).toBe(published);
     const renewal = every / (between * Math.exp((5 * MIN) / between) * Math.expm1(every / between));
     expect(Number(renewal.toFixed(digits))).toBe(published);
@@ -197,12 +199,13 @@ checkpoints: {every: ${every}, takes: 0s, restart: 5min}`,
   });
 });
 
-// Interruptions in 54 days on 2048 servers (arXiv 2407.21783, table 5); the other 126 are in kinds of their own there.
-describe("Llama 3, had only the first half of its 54 days been known", () => {
+// Interruptions in 54 days on 2048 servers (arXiv 2407.21783, table 5). The source splits the other 126 into further
+// kinds.
+describe("Llama 3, forecast from the first half of its 54 days", () => {
   const COUNTS = { gpu: 148, memory: 72, network: 35, sram: 19, system: 17, cpu: 2, other: 126 };
 
-  it("the interruptions of the whole are within the Poisson interval of what is forecast", () => {
-    // Half of each kind, odd ones rounded down and up in turn.
+  it("the total interruptions lie within the Poisson interval of the forecast", () => {
+    // Take half of each kind, rounding odd counts down and up alternately.
     let odd = 0;
     const halves = Object.entries(COUNTS).map(([kind, n]) => [kind, n % 2 ? (n + (odd++ % 2 ? 1 : -1)) / 2 : n / 2]);
     const modes = halves.map(
@@ -226,7 +229,7 @@ checkpoints: {restart: 1s}`,
   });
 });
 
-describe("checkpoints that cannot be", () => {
+describe("invalid checkpoint settings", () => {
   it.each([
     ["architecture: single\ncheckpoints: {every: 1h}", "checkpoints: means nothing where nodes do not all do one job"],
     ["architecture: n+1\nstragglers: {every: 30d}", "stragglers: means nothing where nodes do not wait"],

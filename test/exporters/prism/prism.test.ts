@@ -21,7 +21,7 @@ import { answer } from "./prismReader.js";
 const HOUR = 3600;
 
 const folder = fileURLToPath(new URL("../../../scenarios/reference/", import.meta.url));
-/** Between sites and on shared nodes it is a matter of who is where, and storage fails beside nodes: counters say neither. */
+/** The architectures that counters can express. With sites or pods, placement matters. Storage is excluded below. */
 const counted = ARCHITECTURES.filter((design) => !spansSites(design) && !design.placesPods);
 const references = readdirSync(folder).filter(
   (name) =>
@@ -35,20 +35,20 @@ function reference(name: string) {
   return { scenario, model: design.model as ClusterModel };
 }
 
-/** Properties not asked of a list of states: those over a horizon take their time, and it knows no partitions. */
+/** Properties not checked on the explicit model: those over a horizon are slow, and it has no partition label. */
 const NOT_OF_STATES = /const double T[^\n]*|"(?:mission\w*|unreliability|partitioned)":[^\n]*/g;
 
-describe("the text for PRISM, read by another reader", () => {
-  it("there are reference scenarios to read", () => expect(references.length).toBeGreaterThan(10));
+describe("the PRISM export, read by an independent parser", () => {
+  it("has reference scenarios to test", () => expect(references.length).toBeGreaterThan(10));
 
   describe.each(references)("of %s", (name) => {
     const { scenario, model } = reference(name);
     const text = prismModel(model.cluster.plant, scenario.title, scenario.horizon);
     const ours = ourFigures(model, scenario.horizon);
 
-    it("says the same as hasim, within 1e-9", () => expectSame(figuresFromText(text), ours, 1e-9));
+    it("matches hasim within 1e-9", () => expectSame(figuresFromText(text), ours, 1e-9));
 
-    it("says the same as a list of states", () => {
+    it("matches hasim as an explicit model", () => {
       if ("obstacles" in text) throw new Error("cannot be written");
       const files = new Map(prismExplicit(enumerate(model)).map(({ ending, text }) => [ending, text]));
       const properties = readProperties(text.properties.replaceAll(NOT_OF_STATES, ""));
@@ -57,7 +57,7 @@ describe("the text for PRISM, read by another reader", () => {
     });
   });
 
-  it.each(counted)("says the same of any $name it can say, within 1e-9", { tags: "deep" }, (architecture) => {
+  it.each(counted)("matches hasim within 1e-9 for any exportable $name", { tags: "deep" }, (architecture) => {
     let written = 0;
     fc.assert(
       fc.property(
@@ -79,7 +79,7 @@ describe("the text for PRISM, read by another reader", () => {
 
 const MISSION = 1000 * HOUR;
 
-/** Of a chain that is solved in no time; null for others. */
+/** Returns the metrics of a model whose chain is small enough to solve quickly, and null otherwise. */
 function figuresOfSmall(model: Model): ReturnType<typeof ourFigures> | null {
   try {
     return ourFigures(model, MISSION, 100);
@@ -89,7 +89,10 @@ function figuresOfSmall(model: Model): ReturnType<typeof ourFigures> | null {
   }
 }
 
-/** A draft without what counters cannot say: classes that differ, parts that come in twos, unseen failures of spares. */
+/**
+ * Removes what counters cannot express from a draft: different classes, redundant components and undetected failures of
+ * spares.
+ */
 function sayable(draft: Draft): Draft {
   const [{ modes }] = draft.classes;
   const single = { count: 1, need: 1, swap: { law: "immediate", mean: 0 } } as const;
@@ -100,12 +103,14 @@ function sayable(draft: Draft): Draft {
     crews: modes.filter(({ needsCrew }) => needsCrew).length > 1 ? Number.POSITIVE_INFINITY : draft.crews,
     standby: { ...draft.standby, latent: 0 },
     maintenance: undefined,
-    // Counters do not say whose work a server that is back has left; the text says so (below).
+    // Counters do not record which slot a returning server held. The exported text notes this.
     takeover: { ...draft.takeover, waitsForPerson: true },
   };
 }
 
-/** The same where votes are all that matters: one way to fail, seen at once, and leads that pass on at once. */
+/**
+ * Reduces a draft to an exportable quorum cluster: one failure mode, immediate detection and immediate leader changes.
+ */
 function votesAlone(draft: Draft): Draft {
   const { classes, ...rest } = sayable(draft);
   const now = { law: "immediate", mean: 0 } as const;
@@ -121,14 +126,14 @@ function votesAlone(draft: Draft): Draft {
   };
 }
 
-describe("a text that says something else", () => {
+describe("a mutated PRISM model", () => {
   const { scenario, model } = reference("L4.yaml");
   const text = prismModel(model.cluster.plant, scenario.title, scenario.horizon);
   if ("obstacles" in text) throw new Error("cannot be written");
   const figures = (changed: string) => figuresFromText({ model: changed, properties: text.properties });
   const right = figures(text.model);
 
-  /** Is a text refused, or does some figure differ? */
+  /** Returns whether the text is rejected or some metric differs. */
   function isNoticed(changed: string): boolean {
     try {
       return [...figures(changed)].some(
@@ -139,16 +144,16 @@ describe("a text that says something else", () => {
     }
   }
 
-  it("the text itself is not noticed", () => expect(isNoticed(text.model)).toBe(false));
+  it("is not flagged if it is unchanged", () => expect(isNoticed(text.model)).toBe(false));
 
-  it("is noticed when any rate or share is changed by a millionth", () => {
+  it("is flagged if any rate or probability changes by a millionth", () => {
     const constants = text.model.match(/const double \w+ = [^;]+/g) ?? [];
     expect(constants.length).toBe(7);
     for (const constant of constants)
       expect(isNoticed(text.model.replace(constant, `${constant}*0.999999`))).toBe(true);
   });
 
-  it("is noticed when any command is left out", () => {
+  it("is flagged if any command is removed", () => {
     const commands = text.model.match(/^ {2}\[\w*\] .*$/gm) ?? [];
     expect(commands.length).toBe(12);
     for (const command of commands) expect(isNoticed(text.model.replace(command, ""))).toBe(true);
@@ -168,13 +173,13 @@ describe("a text that says something else", () => {
     ["a rate of nothing", "alpha = 1", "alpha = 0"],
     ["a condition that is a number", "act>0 ->", "act ->"],
     ["an integer of more than 32 bits", "1/4380", "1/4380000000000"],
-  ])("is refused for %s", (_, from, to) => {
+  ])("is rejected for %s", (_, from, to) => {
     expect(text.model).toContain(from);
     expect(() => figures(text.model.replace(from, to))).toThrow();
   });
 });
 
-describe("what counters cannot say is said", () => {
+describe("reports what counters cannot express", () => {
   const { model } = reference("L1.yaml");
   const { plant } = model.cluster;
   const [kind] = plant.classes;

@@ -1,6 +1,9 @@
 import type { BuiltChain } from "./prismReader.js";
 
-/** Reads the explicit files of a chain, by the ends of their names, as PRISM's manual gives their form. @throws Error */
+/**
+ * Parses the explicit model files of a chain, keyed by suffix, in the format of PRISM's manual.
+ * @throws Error if a file is missing or malformed.
+ */
 export function readExplicit(files: ReadonlyMap<string, string>): BuiltChain {
   const rows = (ending: string) => {
     const text = files.get(ending);

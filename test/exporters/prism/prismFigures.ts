@@ -8,21 +8,21 @@ import { answer, buildChain } from "./prismReader.js";
 const HOUR = 3600;
 const YEAR_HOURS = 8766;
 
-/** What another program makes of the text. */
+/** Solves an exported model with the independent reader. */
 export function figuresFromText(text: PrismModel): Map<string, number> {
   if ("obstacles" in text) throw new Error(text.obstacles.join("; "));
   return answer(buildChain(readModel(text.model)), readProperties(text.properties));
 }
 
-/** Figures by the names of the properties. */
+/** Metrics by property name. */
 type Figures = ReadonlyMap<string, number | null | undefined>;
 
-/** What hasim says, in hours, under the names of the properties. */
+/** Returns hasim's exact metrics, with times in hours, keyed by property name. */
 export function ourFigures(model: Model, horizon: number, maxStates = 3000): Figures {
   const { unavailability, degraded, served, outagesPerYear, mttf, mission, figures } = exactFigures(model, horizon, {
     maxStates,
     insight: false,
-    // The text has an exponential law for each that is none, and says so.
+    // The export replaces every other distribution with an exponential one, and says so.
     onlyMeans: true,
   });
   return new Map([

@@ -1,6 +1,6 @@
 /**
- * Reads the part of the PRISM language that hasim writes, and nothing else: whatever it does not know is an error.
- * It shares no code with src/, so that what it makes of a text proves the text.
+ * An expression in the subset of the PRISM language that hasim writes. The parser rejects anything else. It shares no
+ * code with src/, so that it checks the export independently.
  */
 
 export type Expression =
@@ -17,14 +17,14 @@ interface Variable {
 }
 
 export interface Command {
-  /** The module it is part of, which alone it may change. */
+  /** The module that contains the command, whose variables alone it may change. */
   readonly module: string;
   readonly action: string;
   readonly guard: Expression;
   readonly updates: readonly { readonly rate: Expression; readonly sets: readonly (readonly [string, Expression])[] }[];
 }
 
-/** A reward for a time in a state, or (with an action) for a transition. */
+/** A state reward, or a transition reward if it has an action. */
 export interface RewardItem {
   readonly action?: string;
   readonly guard: Expression;
@@ -40,7 +40,7 @@ export interface ModelText {
   readonly rewards: ReadonlyMap<string, readonly RewardItem[]>;
 }
 
-/** What a property asks: P, S or R of a label or a reward structure; `bound` is a time. */
+/** A P, S or R query over a label or a reward structure. `bound` is a time. */
 interface Property {
   readonly asks: "S label" | "S reward" | "C reward" | "F label" | "F reward";
   readonly label: string;
@@ -80,7 +80,7 @@ function signs(text: string): string[] {
   return found;
 }
 
-/** Words that name nothing, from the manual ("The PRISM Language / Introduction"). */
+/** Reserved words, from the manual ("The PRISM Language / Introduction"). */
 const RESERVED = new Set(
   `A bool clock const ctmc C double dtmc E endinit endinvariant endmodule endobservables endrewards endsystem false
   formula filter func F global G init invariant I int label max mdp min module X nondeterministic observable
@@ -88,12 +88,18 @@ const RESERVED = new Set(
   `.split(/\s+/),
 );
 
-/** The model of a text. @throws Error at the first thing that is not of the language. */
+/**
+ * Parses a PRISM model.
+ * @throws Error at the first syntax error.
+ */
 export function readModel(text: string): ModelText {
   return new Reader(text).model();
 }
 
-/** The properties of a text. @throws Error likewise. */
+/**
+ * Parses PRISM properties.
+ * @throws Error at the first syntax error.
+ */
 export function readProperties(text: string): PropertiesText {
   return new Reader(text).properties();
 }
@@ -263,7 +269,10 @@ class Reader {
     return items;
   }
 
-  /** Loosest first, as in the manual: `? :`, `|`, `&`, `!`, comparisons, `+ -`, `* /`, and a sign or what it stands before. */
+  /**
+   * Parses an expression. Precedence, lowest first, as in the manual: `? :`, `|`, `&`, `!`, comparisons, `+ -`, `* /`,
+   * and unary minus or a primary.
+   */
   private expression(): Expression {
     const condition = this.or();
     if (!this.accept("?")) return condition;
@@ -379,7 +388,10 @@ class Reader {
   }
 }
 
-/** A module sets its own variables only; an action of two modules would be one step of both, which nothing here writes. */
+/**
+ * Checks that a module sets only its own variables and shares no action. A shared action would synchronize two modules,
+ * which hasim never writes.
+ */
 function checkModules(variables: readonly Variable[], commands: readonly Command[]): void {
   const owner = new Map(variables.map(({ name, module }) => [name, module]));
   const actor = new Map<string, string>();
@@ -393,7 +405,7 @@ function checkModules(variables: readonly Variable[], commands: readonly Command
 
 const apply = (operator: string, ...to: Expression[]): Expression => ({ is: "apply", operator, to });
 
-/** Whole numbers have 32 bits. */
+/** Parses a number. Integers must fit in 32 bits. */
 function number(word: string): number {
   if (/^\d+$/.test(word) && Number(word) >= 2 ** 31) throw new Error(`${word} is too large for an integer`);
   return Number(word);

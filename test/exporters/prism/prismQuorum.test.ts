@@ -38,14 +38,14 @@ const PUBLISHED = {
 } as const;
 const NAMES = ["unavailability", "partitioned", "missionDowntime", "unreliability", "mttf"];
 
-describe.each(["Q1", "Q2"] as const)("the text of %s for PRISM", (name) => {
+describe.each(["Q1", "Q2"] as const)("the PRISM export of %s", (name) => {
   const { scenario, design } = reference(name);
   const text = textOf((design.model as ClusterModel).cluster.plant, scenario.title, scenario.horizon);
   const published = new Map(PUBLISHED[name].map((value, i) => [NAMES[i], value]));
 
-  it("gives the published figures within 1e-9", () => expectSame(published, figuresFromText(text), 1e-9));
+  it("gives the published metrics within 1e-9", () => expectSame(published, figuresFromText(text), 1e-9));
 
-  it("gives others when any rate, crew or command is another", () => {
+  it("gives different metrics if any rate, crew or command changes", () => {
     const unlike = (from: string, to: string) => {
       expect(text.model).toContain(from);
       const model = text.model.replace(from, to);
@@ -61,7 +61,7 @@ describe.each(["Q1", "Q2"] as const)("the text of %s for PRISM", (name) => {
   });
 });
 
-describe("what racks that vote cannot say is said", () => {
+describe("reports what the quorum model cannot express", () => {
   const { plant } = (reference("Q1").design.model as ClusterModel).cluster;
   const { network, quorum: votes } = plant.membership as MembershipPlan;
   const [kind] = plant.classes;
@@ -109,7 +109,7 @@ describe("what racks that vote cannot say is said", () => {
   });
 });
 
-/** Any network and any votes that the text may be asked to say. */
+/** A random network and vote assignment to export. */
 interface Draft {
   readonly racks: readonly { readonly nodes: number; readonly votes: number; readonly crews: number | undefined }[];
   readonly links: readonly { readonly pair: number; readonly paths: number; readonly repair: number }[];
@@ -203,7 +203,7 @@ function specOf({ racks, links, witness, tieBreaker, life, survivorsFailWhileDow
   };
 }
 
-/** Is it a cluster, with votes, and a chain that the plain solver of the reader manages in no time? */
+/** Returns whether a draft is a valid cluster with votes, and small enough for the reader's simple solver. */
 function isSmall({ racks, links, witness }: Draft): boolean {
   const nodes = racks.reduce((sum, rack) => sum + rack.nodes, 0);
   const states =
@@ -212,7 +212,7 @@ function isSmall({ racks, links, witness }: Draft): boolean {
   return nodes >= 2 && states <= 72 && racks.some((rack) => rack.nodes * rack.votes > 0);
 }
 
-/** Two rooms and a line between them: a room of nodes with a vote each, beside another. */
+/** Returns a draft of two rooms joined by a link. The nodes of the first room have one vote each. */
 const rooms = (first: number, second: number, votes: number, part: Partial<Draft>): Draft => ({
   racks: [
     { nodes: first, votes: 1, crews: 1 },
@@ -226,14 +226,14 @@ const rooms = (first: number, second: number, votes: number, part: Partial<Draft
   ...part,
 });
 
-/** Where a tie is broken, where a repair takes the witness away, and where equals ask it. */
+/** Cases in which a tie is broken, a repair takes away the witness's vote, and equal groups compete for it. */
 const TELLING: readonly Draft[] = [
   rooms(2, 2, 1, { tieBreaker: 0 }),
   rooms(1, 2, 1, { witness: { votes: 1, rack: undefined, grants: "first" } }),
   rooms(2, 1, 2, { witness: { votes: 1, rack: undefined, grants: "largest" } }),
 ];
 
-describe("what counters cannot say", () => {
+describe("the export blockers", () => {
   const plain = rooms(2, 1, 1, {});
   const obstaclesWith = (network: object) => {
     const spec = specOf(plain);
@@ -242,7 +242,7 @@ describe("what counters cannot say", () => {
   };
   const law = exponential({ mean: HOUR });
 
-  it("partitions and living nodes taken for dead are named, and nothing else is", () => {
+  it("name partitions and false suspicion, and nothing else", () => {
     const partition = { kind: "one" as const, life: law, repair: law };
     const link = { lossGood: 0.1, lossBad: 0.1, toBad: 0.5, toGood: 0.5 };
     const suspicion = { first: law, again: law, heard: law, link };
@@ -254,14 +254,14 @@ describe("what counters cannot say", () => {
   });
 });
 
-describe("the text of any cluster that votes", () => {
-  it("says the same as hasim, within 1e-9", { tags: "deep" }, () => {
+describe("the export of any quorum cluster", () => {
+  it("matches hasim within 1e-9", { tags: "deep" }, () => {
     let parted = 0;
     fc.assert(
       fc.property(drafts.filter(isSmall), (draft) => {
         const { model } = quorum.design(specOf(draft));
         const ours = ourFigures(model, 300 * HOUR);
-        if (!Number(ours.get("mttf"))) return; // It is down as built.
+        if (!Number(ours.get("mttf"))) return; // It is down in its initial state.
         if (Number(ours.get("partitioned")) > 0) parted++;
         expectSame(figuresFromText(textOf((model as ClusterModel).cluster.plant)), ours, 1e-9);
       }),

@@ -4,14 +4,17 @@ import type { Command, Expression, ModelText, PropertiesText, RewardItem } from 
 type Value = number | boolean;
 type Lookup = (name: string) => Value;
 
-/** The chain a model text means: its states are found from the start, its labels and rewards are looked at in each. */
+/** The Markov chain of a PRISM model: its reachable states, with labels and rewards evaluated in each. */
 export interface BuiltChain extends Chain {
   readonly labels: ReadonlyMap<string, Uint8Array>;
-  /** Reward structures as rates: what is earned in a state an hour, transitions included. */
+  /** Reward structures as rates per hour in each state, including transition rewards. */
   readonly rewards: ReadonlyMap<string, Float64Array>;
 }
 
-/** Builds the chain of a model. @throws Error where PRISM would: wrong types, values out of range, rates not above zero. */
+/**
+ * Builds the Markov chain of a parsed model.
+ * @throws Error where PRISM would: on wrong types, values out of range or rates that are not positive.
+ */
 export function buildChain(model: ModelText): BuiltChain {
   const constants = constantsOf(model);
   const fixed = (name: string): Value => constants.get(name) ?? refuse(`"${name}" is not defined`);
@@ -90,7 +93,7 @@ export function buildChain(model: ModelText): BuiltChain {
   };
 }
 
-/** The value of each property, in hours. */
+/** Returns the value of each property, with times in hours. */
 export function answer(chain: BuiltChain, text: PropertiesText): Map<string, number> {
   const constants = constantsOf({ constants: text.constants });
   const bound = (of: Expression | null) =>
@@ -177,7 +180,7 @@ function evaluate(expression: Expression, lookup: Lookup): Value {
   return refuse(`no operator "${operator}"`);
 }
 
-/** The variables a command looks at or sets. */
+/** Returns the indexes of the variables that a command reads or sets. */
 function touched(
   { guard, updates }: Command,
   { formulas }: ModelText,
@@ -203,7 +206,10 @@ function touched(
   return found;
 }
 
-/** All values of the variables at the given places, or, where they are many, those near the ends of their ranges. */
+/**
+ * Returns all combinations of values of the given variables or, if there are too many, those near the ends of their
+ * ranges.
+ */
 function corner(
   variables: readonly { low: number; high: number; start: number }[],
   places: ReadonlySet<number>,

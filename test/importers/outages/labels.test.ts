@@ -28,7 +28,7 @@ describe("service names", () => {
     expect(minutes(text, { service: "web shop" })).toBe(1 + 2 + 8);
   });
 
-  it("merges spellings across files, JSON keys and Unicode forms, and says so", () => {
+  it("merges spellings across files, JSON keys and Unicode forms, with a note", () => {
     const json =
       '[{"start":"2024-06-01 10:00","minutes":8,"Service":"CAFÉ"},{"start":"2024-07-01 10:00","minutes":16,"service":"café"}]';
     const files = { a: history("service", "Café", "Cafe\u0301", "api"), b: json };
@@ -40,11 +40,11 @@ describe("service names", () => {
     expect(fitHistory(history("host", "db1", "DB1", "db 1", "rack 1-11", "rack 11-1"), YEAR).averagedOver).toBe(3);
   });
 
-  it("ends an outage of a log at the next up, however the service is spelled", () => {
+  it("ends an outage in a log at the next up, however the service is spelled", () => {
     expect(minutes("time,service,status\n2024-03-01 10:00,Shop,down\n2024-03-01 10:30,shop,up")).toBe(30);
   });
 
-  it("counts rows that list the service or name all, and mentions those it leaves out", () => {
+  it("counts rows that list the service or say all, and mentions those it omits", () => {
     const text = history("service", "shop", "api, shop", "All", "", "shop EU", "Frankfurt, Germany");
     expect(minutes(text, { service: "shop" })).toBe(1 + 2 + 4);
     expect(notes(text, { service: "shop" })).toMatch(
@@ -53,7 +53,7 @@ describe("service names", () => {
     expect(fitHistory(text, YEAR).services.map(({ name }) => name)).toContain("Frankfurt, Germany");
   });
 
-  it("selects the same rows beside a scenario", async () => {
+  it("selects the same rows when the history accompanies a scenario", async () => {
     const files = { "s.yaml": "architecture: single", "h.csv": history("service", "Shop", "shop", "api") };
     const { stdout } = await hasim("solve s.yaml --history h.csv --history-service shop --json".split(" "), files);
     expect(JSON.parse(stdout).history.had.downtime).toBe(180);
@@ -76,7 +76,7 @@ describe("severity", () => {
     expect(notes(text)).toMatch(/severity is read as follows: .* as major/);
   });
 
-  it("counts unknown labels, names them, and takes a mapping for them", () => {
+  it("counts and lists unknown labels, and accepts a mapping for them", () => {
     const text = history("severity", "red", "amber", "major", "high load on db with password hunter2", "");
     expect(minutes(text, { impact: "major" })).toBe(31);
     expect(notes(text, { impact: "major" })).toMatch(
@@ -86,11 +86,11 @@ describe("severity", () => {
     expect(() => minutes(text, { severities: "red=bad" })).toThrow("--severities");
   });
 
-  it("does not take an unset priority for no impact", () => {
+  it("does not treat an unset priority as no impact", () => {
     expect(minutes(history("priority", "None", "P1"))).toBe(3);
   });
 
-  it("takes the file's own word as a threshold, in any column", async () => {
+  it("accepts the file's own label as a threshold, from any column", async () => {
     const words = "fit h.csv --impact SEV2 --columns severity=Class --json".split(" ");
     const { stdout } = await hasim(words, { "h.csv": history("Class", "SEV1", "SEV2", "SEV3") });
     expect(JSON.parse(stdout).downtime).toBe(180);
@@ -98,18 +98,18 @@ describe("severity", () => {
 });
 
 describe("other labels", () => {
-  it("knows planned work by other words for yes, and names a word that it does not know", () => {
+  it("recognizes other words for yes in the planned column, and lists unknown ones", () => {
     const text = history("planned", "no", "WAHR", "Oui", "partly");
     expect(minutes(text)).toBe(1 + 8);
     expect(notes(text)).toContain("neither yes nor no (partly)");
   });
 
-  it("reads the states of a status page in a log", () => {
+  it("recognizes status page states in a log", () => {
     const rows = ["10:00,Major Outage", "10:10,Operational", "11:00,down", "11:05,up"];
     expect(minutes(`time,status\n${rows.map((row) => `2024-03-01 ${row}`).join("\n")}`)).toBe(15);
   });
 
-  it("does not take restored outages for time up", () => {
+  it("does not treat restored outages as uptime", () => {
     expect(
       minutes("start,minutes,type,status\n2024-03-01 10:00,5,Outage,Restored\n2024-04-01 10:00,7,Outage,Restored"),
     ).toBe(12);
@@ -126,9 +126,9 @@ describe("decimal marks", () => {
     [["1.200,5", "1 000,5"], 2201],
     [["1,200", "0.5"], 1200.5],
     [["３０", "3E+01"], 60],
-  ])("reads %j by the convention of the column", (cells, total) => expect(minutes(durations(...cells))).toBe(total));
+  ])("parses %j by the column's convention", (cells, total) => expect(minutes(durations(...cells))).toBe(total));
 
-  it("says how it reads a number that the column does not settle", () => {
+  it("adds a note when the column leaves a number ambiguous", () => {
     expect(notes(durations("1,200", "30"))).toContain("1,200 is read as 1200");
   });
 });

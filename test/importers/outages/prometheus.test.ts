@@ -7,7 +7,7 @@ const [MINUTE, HOUR, DAY] = [60, 3600, 86_400];
 /** Monday, 1 January 2024. */
 const START = 1_704_067_200;
 
-/** A series from a pattern with a character for each step: 1 up, 0 down, N for NaN, and a dot for no sample. */
+/** Builds a series from a pattern with one character per step: 1 up, 0 down, N for NaN, and a dot for no sample. */
 const series = (pattern: string | readonly number[], labels = {}, step = MINUTE, start = START) => ({
   metric: { __name__: "up", ...labels },
   values: [...pattern].flatMap((value, i) =>
@@ -34,7 +34,7 @@ describe("a Prometheus range query", () => {
       });
   });
 
-  it.each([".", "N"])("takes a gap (%s) out of the observed time", (gap) => {
+  it.each([".", "N"])("excludes a gap (%s) from the observed time", (gap) => {
     const fit = fitHistory(response(series(`1110${gap.repeat(90)}111111`)));
     expect(fit).toMatchObject({ downtime: MINUTE, availability: { mean: 0.9 }, unknown: 90 * MINUTE });
     expect(fit.months[0].seconds).toBe(10 * MINUTE);
@@ -65,7 +65,7 @@ describe("a Prometheus range query", () => {
     expect(fit).toMatchObject({ downtime: 2 * HOUR, unknown: 2 * HOUR, availability: { mean: 0.75 } });
   });
 
-  it("reads a ratio as the share of the step before it that was up", () => {
+  it("reads a ratio as the fraction of the preceding step that was up", () => {
     const fit = fitHistory(response(series([1, 0.75, 0, 0.5, 1.001, 0.875, Number.NaN, 1, 1], {}, HOUR, START + HOUR)));
     expect(fit).toMatchObject({ outages: 2, longest: 1.75 * HOUR, downtime: 1.875 * HOUR, unknown: HOUR });
     expect(fit.availability.mean).toBeCloseTo(1 - 1.875 / 8, 12);
@@ -118,13 +118,13 @@ describe("a Prometheus range query", () => {
     [response(series([100, 99.5])), 'the value "100" at time 1704067200'],
     [response(series([0.2, 0.3], { __name__: "probe_duration_seconds" })), "is not an availability"],
     [response(series("11", {}, 60_000, 1000 * START)), "Unix time in seconds"],
-  ])("refuses %s", async (text, message) => {
+  ])("rejects %s", async (text, message) => {
     const { code, stderr } = await hasim(["fit", "up.json"], { "up.json": text });
     expect(stderr).toContain(message);
     expect(code).toBe(2);
   });
 
-  it("is not taken for the file of a cluster", async () => {
+  it("is not mistaken for a cluster's config file", async () => {
     const { stderr } = await hasim(["run", "up.json"], { "up.json": response(series("101")) });
     expect(stderr).toContain('try "hasim fit up.json"');
   });

@@ -72,7 +72,7 @@ async function startPrometheus(targetPort: number) {
   };
 }
 
-it("reads what a real Prometheus answers", { tags: "deep" }, async ({ skip }) => {
+it("parses the responses of a real Prometheus server", { tags: "deep" }, async ({ skip }) => {
   skip(!installed("prometheus") || !installed("promtool"), "Prometheus is not installed");
   const target = await startTarget();
   const call = await startPrometheus(target.port);

@@ -15,7 +15,7 @@ const incident = (started_at: string, resolved_at: string | null, impact: string
   incident_updates: [],
 });
 
-/** The same two outages. */
+/** The same two outages in each supported form. */
 const FORMS = {
   csv: `Start,End,Note\n${A},${B},"hunter2, and\nmore"\n${C},${D},`,
   "a title and a sum": `Outages,,\nExported,2024-05-01,\nDate,Duration (min),Note\n${A},30,\n${C},60,\nTotal,90,`,
@@ -45,16 +45,17 @@ const FORMS = {
 };
 
 describe.each(Object.entries(FORMS))("a history with %s", (_, text) => {
-  it("is read, however it is saved", () => {
+  it("parses the same with any line endings and whitespace", () => {
     const period = { since: "2024-01-13T23:45:00Z", until: "2024-02-03T11:00:00Z" };
     expect(fitted(text)).toMatchObject({ outages: 2, downtime: 5400, period });
     expect(JSON.stringify(fitted(text))).not.toContain("hunter2");
     expect(fitted(`\ufeff${text.replaceAll("\n", " \r\n").replaceAll(" ", "\u00a0")}\r\n`)).toEqual(fitted(text));
   });
 
-  it("is known where a cluster was asked for", () => expect(refusal(text)).toContain('try "hasim fit file1"'));
+  it("is recognized when given instead of a cluster's config", () =>
+    expect(refusal(text)).toContain('try "hasim fit file1"'));
 
-  it("is answered or refused when damaged", () => {
+  it("is parsed or rejected cleanly when corrupted", () => {
     const parts = text.split(/\b/);
     const junk = fc.constantFrom("", '"', ",", "\n", "|", "{", "0", "-1", "99999999999", "__proto__", A);
     fc.assert(
@@ -72,8 +73,8 @@ describe.each(Object.entries(FORMS))("a history with %s", (_, text) => {
   });
 });
 
-describe("what counts", () => {
-  it("joins overlaps, parts months and leaves out planned work", () => {
+describe("which outages count", () => {
+  it("merges overlaps, splits by month and excludes planned work", () => {
     const { months, availability } = fitted(example("outages.csv"), YEAR);
     expect(months.map(({ downtime }) => downtime / 60)).toEqual([75, 10, 0, 10, 58, 0, 132, 0, 55, 9, 0, 4]);
     expect(availability.mean).toBeCloseTo(1 - 353 / (366 * 1440), 12);
@@ -81,13 +82,13 @@ describe("what counts", () => {
     expect(fitted(FORMS.Statuspage, { impact: "major" }).downtime).toBe(3600);
   });
 
-  it("takes the newest entry without an end for open, and names an older one", () => {
+  it("treats the newest entry without an end as open, and reports an older one", () => {
     const found = fitted(`start,end\n2024-01-01 10:00,\n${A},${B}\n${C},`, { until: "2024-02-03" });
     expect(found).toMatchObject({ open: 1, downtime: 14.5 * 3600, repair: { ended: 1, unfinished: 1 } });
     expect(found.notes).toContain("1 left out without an end or a length (line 2)");
   });
 
-  it("joins services and averages nodes", () => {
+  it("merges services and averages nodes", () => {
     const rows = `,start,end\na,${A},${B}\nb,${A},${B}\nb,${C},${D}`;
     expect(fitted(`service${rows}`)).toMatchObject({ downtime: 5400, averagedOver: 1 });
     expect(fitted(`host${rows}`)).toMatchObject({ downtime: 7200, averagedOver: 2 });
@@ -116,18 +117,18 @@ it.each([
   ],
   [`start,end\n${A},${B}`, "--since", YEAR, 1800],
   ['{"incidents": []}', "holds no outage", YEAR, 0],
-] as const)("refuses %j with advice that works", (text, advice, options, downtime) => {
+] as const)("rejects %j with a suggestion that works", (text, advice, options, downtime) => {
   expect(() => fitted(text)).toThrow(advice);
   expect(fitted(text, options).downtime).toBe(downtime);
 });
 
-it("names every cell that it cannot read", () => {
+it("reports every unreadable cell", () => {
   expect(() => fitted(`start,length\n${A},1h\n\n2024-02-30,1h\n${C},5 apples`)).toThrow(
     /:4:1 start: "2024-02-30" is no date.*\n.*:5:1 length: "5 apples"/,
   );
 });
 
-describe("real histories", () => {
+describe("real-world histories", () => {
   const answers = {
     "statuspage/github-july-2026.json": { outages: 5 },
     "statuspage/claude-with-maintenance.json": { outages: 2, downtime: expect.closeTo(1800 + 1663, 0) },

@@ -1,8 +1,9 @@
 import type { Law } from "../../../src/kernel/distributions/law.js";
 
 /**
- * Mean and variance of a law from its survival function alone: E X = ∫ S(a) da, E X² = ∫ 2a S(a) da, by the trapezoid
- * rule over ln a, which converges at once for smooth survival functions and as the step for those with jumps.
+ * Computes a distribution's mean and variance from its survival function alone, E X = ∫ S(a) da and E X² = ∫ 2a S(a)
+ * da, by the trapezoidal rule over ln a. That converges very fast for smooth functions, and linearly in the step for
+ * those with jumps.
  */
 export function momentsFromSurvival(law: Law, near: number, step: number): { mean: number; variance: number } {
   let first = 0;
@@ -17,7 +18,9 @@ export function momentsFromSurvival(law: Law, near: number, step: number): { mea
   return { mean: first, variance: second - first * first };
 }
 
-/** Largest distance between the empirical law of the values and P(X ≤ x) = 1 − exp(−H), ties and jumps included. */
+/**
+ * Returns the Kolmogorov–Smirnov distance between a sample and a distribution function, allowing for ties and jumps.
+ */
 export function kolmogorovDistance(values: readonly number[], atMost: (x: number) => number): number {
   const sorted = [...values].sort((a, b) => a - b);
   let distance = 0;

@@ -30,8 +30,8 @@ function streamOf(seed: number): Stream {
 
 const survival = (law: Law, age: number): number => Math.exp(-law.cumulativeHazard(age));
 
-describe("stories", () => {
-  it("a timeout of 30 s has 20 s left after 10 s and nothing left after a minute", () => {
+describe("examples of distributions", () => {
+  it("a 30 s timeout has 20 s left after 10 s and nothing left after a minute", () => {
     const timeout = deterministic({ value: 30 });
     expect(timeout.residual(10, streamOf(1))).toBe(20);
     expect(timeout.residual(60, streamOf(1))).toBe(0);
@@ -39,7 +39,7 @@ describe("stories", () => {
     expect([timeout.cumulativeHazard(29.9), timeout.cumulativeHazard(30)]).toEqual([0, Number.POSITIVE_INFINITY]);
   });
 
-  it("an immediate takes no time", () => {
+  it("an immediate distribution takes no time", () => {
     expect(immediate().sample(streamOf(1))).toBe(0);
     expect(immediate().residual(0, streamOf(1))).toBe(0);
     expect([immediate().mean, immediate().cumulativeHazard(0), immediate().inverseHazard(9)]).toEqual([
@@ -49,21 +49,21 @@ describe("stories", () => {
     ]);
   });
 
-  it("what never happens never happens", () => {
+  it("an exponential with infinite mean never fires", () => {
     const never = exponential({ mean: Number.POSITIVE_INFINITY });
     expect(never.sample(streamOf(1))).toBe(Number.POSITIVE_INFINITY);
     expect(never.cumulativeHazard(1e12)).toBe(0);
     expect(never.inverseHazard(0)).toBe(Number.POSITIVE_INFINITY);
   });
 
-  it("a failover quoted as 30 s median and 2 min at 95 % has those percentiles", () => {
+  it("a lognormal built from a 30 s median and a 2 min p95 has those percentiles", () => {
     const law = lognormalFromQuantiles({ p50: 30, p95: 120 });
     expect(survival(law, 30)).toBeCloseTo(0.5, 13);
     expect(survival(law, 120)).toBeCloseTo(0.05, 13);
     expect(survival(lognormalFromQuantiles({ p50: 30, p99: 120 }), 120)).toBeCloseTo(0.01, 13);
   });
 
-  it("a failover that has outlasted the quick way is now on the slow way", () => {
+  it("a mixture that has outlasted its fast component continues with the slow one", () => {
     const failover = mixture({
       parts: [
         { weight: 95, law: deterministic({ value: 20 }) },
@@ -76,7 +76,7 @@ describe("stories", () => {
     expect(failover.residual(3600, streamOf(3))).toBe(0);
   });
 
-  it("observed values come out as they went in", () => {
+  it("an empirical distribution reproduces the observed values", () => {
     const law = empirical({ values: [40, 10, 20, 10] });
     expect(law.values).toEqual([10, 10, 20, 40]);
     expect([law.mean, law.variance]).toEqual([20, 150]);
@@ -111,7 +111,7 @@ describe("stories", () => {
     ["weight", () => mixture({ parts: [{ weight: -1, law: immediate() }] }), /a weight must be .* not -1/],
     ["no values", () => empirical({ values: [] }), /at least one value/],
     ["shifted", () => shifted({ by: Number.NaN, law: immediate() }), /shifted: by .* not NaN/],
-  ])("impossible parameters are refused in a sentence: %s", (_name, build, text) => {
+  ])("rejects invalid parameters with a readable message: %s", (_name, build, text) => {
     expect(build).toThrow(RangeError);
     expect(build).toThrow(text);
   });
@@ -155,8 +155,8 @@ const anyLaw = fc.oneof(smooth, stepped);
 const hazard = fc.double({ min: -12, max: 2.7, noNaN: true }).map((power) => 10 ** power);
 const RUNS = { numRuns: 300, seed: 20 };
 
-describe("laws of laws", () => {
-  it("the hazard at the age of a hazard is that hazard", () => {
+describe("properties of all distributions", () => {
+  it("cumulativeHazard inverts inverseHazard", () => {
     fc.assert(
       fc.property(smooth, hazard, (law, h) => {
         const age = law.inverseHazard(h);
@@ -166,7 +166,7 @@ describe("laws of laws", () => {
     );
   });
 
-  it("the age of the hazard at an age is that age", () => {
+  it("inverseHazard inverts cumulativeHazard", () => {
     fc.assert(
       fc.property(smooth, hazard, (law, h) => {
         const age = law.inverseHazard(h);
@@ -176,7 +176,7 @@ describe("laws of laws", () => {
     );
   });
 
-  it("with jumps and gaps, the age of a hazard separates what is at most that hazard from what is above", () => {
+  it("with jumps and gaps, inverseHazard separates ages with at most that hazard from those with more", () => {
     fc.assert(
       fc.property(anyLaw, hazard, (law, h) => {
         const age = law.inverseHazard(h);
@@ -187,7 +187,7 @@ describe("laws of laws", () => {
     );
   });
 
-  it("the hazard never falls, is 0 at no age, and its inverse never falls", () => {
+  it("the cumulative hazard and its inverse are non-decreasing, and the hazard at age 0 is 0", () => {
     fc.assert(
       fc.property(anyLaw, mean, mean, hazard, hazard, (law, a, b, g, h) => {
         expect(law.cumulativeHazard(Math.min(a, b))).toBeLessThanOrEqual(law.cumulativeHazard(Math.max(a, b)));
@@ -198,7 +198,7 @@ describe("laws of laws", () => {
     );
   });
 
-  it("mean and variance are those of the survival function", () => {
+  it("mean and variance match the survival function", () => {
     fc.assert(
       fc.property(smooth, (law) => {
         const numeric = momentsFromSurvival(law, law.mean, 0.02);
@@ -209,7 +209,7 @@ describe("laws of laws", () => {
     );
   });
 
-  it("mean and variance are those of the survival function, jumps included", () => {
+  it("mean and variance match the survival function when it has jumps", () => {
     fc.assert(
       fc.property(stepped, (law) => {
         const numeric = momentsFromSurvival(law, law.mean, 0.0005);
@@ -221,7 +221,7 @@ describe("laws of laws", () => {
     );
   });
 
-  it("same seed, same draws; every draw and rest is a duration", () => {
+  it("the same seed gives the same draws, and samples and residual lives are non-negative", () => {
     fc.assert(
       fc.property(anyLaw, hazard, fc.nat(), (law, h, seed) => {
         expect(law.sample(streamOf(seed))).toBe(law.sample(streamOf(seed)));
@@ -232,7 +232,7 @@ describe("laws of laws", () => {
     );
   });
 
-  it("scaling the mean scales the draw", () => {
+  it("scaling the mean scales the sample", () => {
     const seeds = fc.nat();
     fc.assert(
       fc.property(mean, shape, seeds, (value, k, seed) => {
@@ -273,23 +273,26 @@ const examples: readonly [string, Law][] = [
   ],
 ];
 const DRAWS = 4000;
-/** Kolmogorov's distance is beyond this once in a thousand; fifteen laws, three checks each, fixed seeds. */
+/**
+ * The Kolmogorov–Smirnov distance exceeds this once in a thousand; about fifteen distributions, three checks each,
+ * fixed seeds.
+ */
 const CRITICAL = 1.95 / Math.sqrt(DRAWS);
 
-describe("numbers", () => {
-  it.each(examples)("draws follow the survival function: %s", (_name, law) => {
+describe("numerical checks", () => {
+  it.each(examples)("samples follow the survival function: %s", (_name, law) => {
     const stream = streamOf(11);
     const draws = Array.from({ length: DRAWS }, () => law.sample(stream));
     expect(kolmogorovDistance(draws, (x) => 1 - survival(law, x))).toBeLessThan(CRITICAL);
   });
 
-  it.each(examples)("what is left at age 0 is as long as a new one: %s", (_name, law) => {
+  it.each(examples)("the residual life at age 0 has the original distribution: %s", (_name, law) => {
     const stream = streamOf(12);
     const draws = Array.from({ length: DRAWS }, () => law.residual(0, stream));
     expect(kolmogorovDistance(draws, (x) => 1 - survival(law, x))).toBeLessThan(CRITICAL);
   });
 
-  it.each(examples)("what is left at an age is the rest of those that got there: %s", (_name, law) => {
+  it.each(examples)("the residual life follows the distribution conditional on survival: %s", (_name, law) => {
     const age = law.inverseHazard(0.8) * 0.97;
     const stream = streamOf(13);
     const draws = Array.from({ length: DRAWS }, () => age + law.residual(age, stream));
@@ -297,19 +300,19 @@ describe("numbers", () => {
     expect(kolmogorovDistance(draws, atMost)).toBeLessThan(CRITICAL);
   });
 
-  it("Weibull moments, from SciPy's weibull_min(0.7)", () => {
+  it("Weibull moments match SciPy's weibull_min(0.7)", () => {
     const law = weibull({ mean: 1.2658235060572836, shape: 0.7 });
     expect(law.scale).toBeCloseTo(1, 13);
     expect(law.variance).toBeCloseTo(3.4268355536531536, 11);
   });
 
-  it("lognormal percentiles, from SciPy's lognorm(0.5, scale=30)", () => {
+  it("lognormal percentiles match SciPy's lognorm(0.5, scale=30)", () => {
     const law = lognormalFromQuantiles({ p50: 30, p95: 68.28049826 });
     expect(law.sigma).toBeCloseTo(0.5, 8);
     expect(survival(law, 96.00222024)).toBeCloseTo(0.01, 9);
   });
 
-  it("the far tail of the lognormal, from mpmath at 40 digits", () => {
+  it("the far tail of the lognormal matches mpmath at 40 digits", () => {
     const law = lognormal({ mean: Math.exp(0.5), sigma: 1 });
     const exact: [number, number][] = [
       [3, 6.607726221510349],
@@ -323,7 +326,7 @@ describe("numbers", () => {
     expect(law.cumulativeHazard(Math.exp(-5)) / 2.866516129637636e-7).toBeCloseTo(1, 10);
   });
 
-  it("the gamma hazard at both ends, from mpmath at 40 digits", () => {
+  it("the gamma hazard at both extremes matches mpmath at 40 digits", () => {
     const exact: [number, number, number][] = [
       [0.5, 0.001, 0.036322332917113244],
       [0.5, 900, 903.97411711064388],
@@ -336,7 +339,7 @@ describe("numbers", () => {
     for (const [k, x, h] of exact) expect(gamma({ mean: k, shape: k }).cumulativeHazard(x) / h).toBeCloseTo(1, 11);
   });
 
-  it("a mixture's tail far beyond what a double can hold is its slowest part's", () => {
+  it("a mixture's tail follows its slowest component, far beyond floating-point underflow", () => {
     const law = hyperexponential({
       branches: [
         { weight: 0.75, mean: 1 },

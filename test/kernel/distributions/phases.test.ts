@@ -12,7 +12,10 @@ import {
   type Phases,
 } from "../../../src/kernel/distributions/phases.js";
 
-/** First two moments by walking back from the end: m₁ᵢ = 1/rᵢ + m₁(next), m₂ᵢ = 2/rᵢ² + 2/rᵢ·m₁(next) + m₂(next). */
+/**
+ * Computes the first two moments backward from absorption: m₁ᵢ = 1/rᵢ + m₁(next), m₂ᵢ = 2/rᵢ² + 2/rᵢ·m₁(next) +
+ * m₂(next).
+ */
 function moments({ start, rates, next }: Phases): { mean: number; variance: number } {
   const first: number[] = [];
   const second: number[] = [];
@@ -27,8 +30,8 @@ function moments({ start, rates, next }: Phases): { mean: number; variance: numb
 
 const mean = fc.double({ min: -3, max: 7, noNaN: true }).map((power) => 10 ** power);
 
-describe("phases", () => {
-  it("a known law is its own phases, another is not", () => {
+describe("phase-type distributions", () => {
+  it("converts phase-type distributions exactly and returns null for others", () => {
     expect(exactPhases(exponential({ mean: 4 }))).toEqual({ start: [1], rates: [0.25], next: [-1] });
     expect(exactPhases(erlang({ mean: 6, stages: 3 }))).toEqual({
       start: [1, 0, 0],
@@ -40,7 +43,7 @@ describe("phases", () => {
     expect(exactPhases(lognormal({ mean: 3, sigma: 1 }))).toBeNull();
   });
 
-  it("exact phases have the law's mean and variance", () => {
+  it("exact phases have the distribution's mean and variance", () => {
     for (const law of [
       exponential({ mean: 7 }),
       erlang({ mean: 7, stages: 5 }),
@@ -53,7 +56,7 @@ describe("phases", () => {
     }
   });
 
-  it("matched phases have the mean and variance asked, and are a law", () => {
+  it("moment-matched phases have the requested mean and variance and valid start probabilities", () => {
     fc.assert(
       fc.property(mean, fc.double({ min: 0.11, max: 30, noNaN: true }), (m, cv) => {
         const phases = momentMatched(m, (cv * m) ** 2);
@@ -67,7 +70,7 @@ describe("phases", () => {
     );
   });
 
-  it("takes no more phases than needed or allowed", () => {
+  it("uses no more phases than needed or allowed", () => {
     expect(momentMatched(7, 49).rates.length).toBe(1);
     expect(momentMatched(7, 49 / 3)).toEqual(erlangPhases(7, 3));
     expect(momentMatched(7, 0, 20)).toEqual(erlangPhases(7, 20));
@@ -75,7 +78,7 @@ describe("phases", () => {
     expect(momentMatched(7, 49 * 4).rates.length).toBe(2);
   });
 
-  it("refuses what no law has", () => {
+  it("rejects impossible moments and phase counts", () => {
     expect(() => momentMatched(-1, 1)).toThrow(/mean must be a finite number above zero/);
     expect(() => momentMatched(1, Number.NaN)).toThrow(/variance/);
     expect(() => erlangPhases(1, 0)).toThrow(/k must be a whole number/);

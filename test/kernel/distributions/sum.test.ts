@@ -4,20 +4,20 @@ import { exponential } from "../../../src/kernel/distributions/exponential.js";
 import { uniform } from "../../../src/kernel/distributions/uniform.js";
 import { Stream } from "../../../src/kernel/random/stream.js";
 
-/** P(X + Y > a) for X uniform on (2, 3) and Y on (0, 0.4): a trapezium. */
+/** Returns P(X + Y > a) for X uniform on (2, 3) and Y on (0, 0.4), whose sum has a trapezoidal density. */
 function trapezium(a: number): number {
   const part = (x: number) => (x <= 0 ? 0 : (x * x) / 2);
   return 1 - (part(a - 2) - part(a - 3) - part(a - 2.4) + part(a - 3.4)) / 0.4;
 }
 
-describe("one time after another", () => {
+describe("the sum of two durations", () => {
   const law = sumOf(uniform({ from: 2, to: 3 }), uniform({ from: 0, to: 0.4 }));
 
-  it("has the mean and the variance of both", () => {
+  it("has the summed means and variances", () => {
     expect([law.mean, law.variance]).toEqual([expect.closeTo(2.7, 12), expect.closeTo((1 + 0.16) / 12, 12)]);
   });
 
-  it("lasts beyond an age as the convolution says", () => {
+  it("has the survival function of the convolution", () => {
     for (const a of [0, 1.9, 2.05, 2.2, 2.5, 2.8, 3.1, 3.3, 3.39]) {
       expect(Math.exp(-law.cumulativeHazard(a))).toBeCloseTo(trapezium(a), 4);
     }
@@ -28,7 +28,7 @@ describe("one time after another", () => {
     }
   });
 
-  it("is drawn as it lasts, also what is left at an age", () => {
+  it("samples and residual lives follow the survival function", () => {
     const stream = new Stream();
     stream.seed(1, 2, 3, 4);
     const share = (draw: () => number, beyond: number, n: number) =>
@@ -40,7 +40,7 @@ describe("one time after another", () => {
     expect(Math.abs(left - trapezium(2.8) / trapezium(2.5))).toBeLessThan((3.5 * 0.5) / Math.sqrt(500));
   });
 
-  it("has its hazard's inverse", () => {
+  it("inverts its cumulative hazard", () => {
     for (const hazard of [0.01, 0.5, 2, 4])
       expect(law.cumulativeHazard(law.inverseHazard(hazard))).toBeCloseTo(hazard, 6);
     expect(law.inverseHazard(Number.POSITIVE_INFINITY)).toBeLessThanOrEqual(3.4);

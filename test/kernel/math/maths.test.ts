@@ -6,7 +6,10 @@ import { lnGamma } from "../../../src/kernel/math/special/lnGamma.js";
 import { Stream } from "../../../src/kernel/random/stream.js";
 import { ulps } from "./ulps.js";
 
-/** Largest error allowed in units in the last place; then rows of arguments and the value, by mpmath with 60 digits. */
+/**
+ * For each function, the allowed error in ulps and rows of arguments and expected value, computed by mpmath with 60
+ * digits.
+ */
 const reference: Record<string, { f: (...x: number[]) => number; allowed: number; rows: number[][] }> = {
   log: {
     f: log,
@@ -144,14 +147,14 @@ const reference: Record<string, { f: (...x: number[]) => number; allowed: number
   },
 };
 
-describe("deterministic maths", () => {
+describe("deterministic math", () => {
   describe.each(Object.entries(reference))("%s", (_, { f, allowed, rows }) => {
     test.each(rows)("at %d %d agrees with 60-digit arithmetic", (...row) => {
       expect(ulps(f(...row.slice(0, -1)), row[row.length - 1])).toBeLessThanOrEqual(allowed);
     });
   });
 
-  it("knows the ends of its ranges", () => {
+  it("handles zeros, infinities, NaN and overflow", () => {
     expect([log(0), log(-1), log(Infinity), log(NaN)]).toEqual([-Infinity, NaN, Infinity, NaN]);
     expect([log1p(-1), log1p(-2), log1p(Infinity), log1p(NaN)]).toEqual([-Infinity, NaN, Infinity, NaN]);
     expect([exp(710), exp(-746), exp(-Infinity), exp(NaN), exp(0)]).toEqual([Infinity, 0, 0, NaN, 1]);
@@ -174,7 +177,7 @@ describe("deterministic maths", () => {
     ]);
   });
 
-  it("stays within 2 ulp of this engine's own functions, which are themselves within 1", () => {
+  it("stays within 2 ulp of the built-in Math functions, which are themselves within 1", () => {
     const positive = fc.double({ min: 5e-324, noNaN: true, noDefaultInfinity: true });
     const moderate = fc.double({ min: -700, max: 700, noNaN: true });
     const small = fc.double({ min: -1, max: 1, noNaN: true, minExcluded: true });
@@ -191,7 +194,7 @@ describe("deterministic maths", () => {
     );
   });
 
-  it("keeps exact powers exact", () => {
+  it("returns exactly representable powers exactly", () => {
     for (let n = -1074; n <= 1023; n++) expect(pow(2, n)).toBe(2 ** n);
     for (let n = 1; n <= 22; n++) expect(pow(10, n)).toBe(Number(`1e${n}`));
     for (let n = 3; n <= 33; n++) expect(pow(3, n)).toBe(Number(3n ** BigInt(n)));
@@ -212,7 +215,7 @@ describe("deterministic maths", () => {
     }
   });
 
-  it("gives the same bits on every engine (golden)", () => {
+  it("returns the same bits on every engine (golden hash)", () => {
     const stream = new Stream();
     stream.seed(1, 2, 3, 4);
     const value = new Float64Array(1);

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { erlangC, sojourn } from "../../../src/kernel/math/queue.js";
 
-/** Erlang's C by its definition, term by term. */
+/** Computes Erlang C directly from its definition. */
 function erlangCByTerms(servers: number, load: number): number {
   let term = 1;
   let sum = 0;
@@ -19,14 +19,14 @@ const busy = fc.record({
   use: fc.double({ min: 0.01, max: 0.98, noNaN: true }),
 });
 
-describe("Erlang's C", () => {
-  it("is the use of a single server, and one third of two servers at half use", () => {
+describe("Erlang C", () => {
+  it("equals the utilization for one server, and 1/3 for two servers at 50%", () => {
     expect(erlangC(1, 0.6)).toBeCloseTo(0.6, 14);
     expect(erlangC(2, 1)).toBeCloseTo(1 / 3, 14);
     expect([erlangC(3, 0), erlangC(3, 3), erlangC(3, 9)]).toEqual([0, 1, 1]);
   });
 
-  it("is what its terms say", () => {
+  it("matches the term-by-term definition", () => {
     fc.assert(
       fc.property(busy, ({ servers, use }) => {
         const by = erlangCByTerms(servers, use * servers);
@@ -37,8 +37,8 @@ describe("Erlang's C", () => {
   });
 });
 
-describe("the sojourn", () => {
-  it("of one server is Exp(μ − λ)", () => {
+describe("the M/M/c sojourn time", () => {
+  it("is Exp(μ − λ) for one server", () => {
     const { mean, tail, beyond } = sojourn(1, 10, 7);
     expect(mean).toBeCloseTo(1 / 3, 12);
     for (const t of [0.01, 0.3, 2]) {
@@ -47,7 +47,7 @@ describe("the sojourn", () => {
     }
   });
 
-  it("has a tail that falls from 1, and adds up to the mean", () => {
+  it("has a tail that starts at 1 and integrates to the mean", () => {
     fc.assert(
       fc.property(busy, ({ servers, use }) => {
         const { mean, tail, beyond } = sojourn(servers, 2, 2 * servers * use);
@@ -65,13 +65,13 @@ describe("the sojourn", () => {
     );
   });
 
-  it("is the same where the wait drains as fast as one server works, and next to it", () => {
+  it("is continuous where the drain rate equals the service rate", () => {
     // Two servers of rate 1: cμ − λ = μ at λ = 1.
     const at = (arrivals: number) => sojourn(2, 1, arrivals).tail(1.5);
     expect(at(1)).toBeCloseTo((at(0.9999) + at(1.0001)) / 2, 6);
   });
 
-  it("is that of customers served one by one", () => {
+  it("matches a customer-by-customer simulation", () => {
     const random = lehmer(42);
     const exponential = (rate: number) => -Math.log(random()) / rate;
     const [servers, service, arrivals, customers] = [3, 1, 2.4, 400_000];
@@ -86,13 +86,13 @@ describe("the sojourn", () => {
     }
     const { mean, tail } = sojourn(servers, service, arrivals);
     const seen = (t: number) => took.filter((time) => time > t).length / customers;
-    // Sojourns of neighbours depend on each other: the error is that of some ten thousand independent ones.
+    // Consecutive sojourn times are correlated, so the error is that of a few tens of thousands of independent ones.
     expect(took.reduce((a, b) => a + b) / customers / mean).toBeCloseTo(1, 1.5);
     for (const t of [0.5, 1.5, 3, 6]) expect(Math.abs(seen(t) - tail(t))).toBeLessThan(0.012);
   });
 });
 
-/** The minimal standard generator of Park and Miller: a judge with no code of ours. */
+/** The minimal standard generator of Park and Miller, so that the reference shares no code with hasim. */
 function lehmer(seed: number): () => number {
   let state = seed;
   return () => {

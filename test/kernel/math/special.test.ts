@@ -15,7 +15,10 @@ import {
   studentTQuantile,
 } from "../../../src/kernel/math/special/distributions.js";
 
-/** Largest relative error allowed; then rows of arguments and the value, by mpmath with 50 or more digits. */
+/**
+ * For each function, the allowed relative error and rows of arguments and expected value, computed by mpmath with 50 or
+ * more digits.
+ */
 const reference: Record<string, { f: (...x: number[]) => number; allowed: number; rows: number[][] }> = {
   normalCdf: {
     f: normalCdf,
@@ -206,7 +209,7 @@ describe("distribution functions", () => {
     );
   });
 
-  it("inverts itself", () => {
+  it("quantile functions invert their distribution functions", () => {
     const anyDeviation = fc.double({ min: -35, max: 1e6, noNaN: true });
     const tiny = fc.double({ min: 1e-60, max: 1, noNaN: true, maxExcluded: true });
     fc.assert(
@@ -221,7 +224,7 @@ describe("distribution functions", () => {
     );
   });
 
-  it("is symmetric where the laws are", () => {
+  it("satisfies the symmetries of the distributions", () => {
     fc.assert(
       fc.property(probability, shape, shape, (p, a, b) => {
         expect(relativeError(studentTQuantile(1 - p, a), -studentTQuantile(p, a))).toBeLessThan(1e-8);
@@ -232,7 +235,7 @@ describe("distribution functions", () => {
     );
   });
 
-  it("knows the ends of its ranges", () => {
+  it("handles the ends of its ranges", () => {
     expect([normalQuantile(0), normalQuantile(0.5), normalQuantile(1), normalQuantile(2)]).toEqual([
       -Infinity,
       0,

@@ -16,7 +16,7 @@ function drawn<T>(count: number, draw: () => T): T[] {
   return Array.from({ length: count }, draw);
 }
 
-/** sqrt(n) times the Kolmogorov-Smirnov distance; 2.23 is passed by chance once in 10 000 (Kolmogorov's law). */
+/** Returns sqrt(n) times the Kolmogorov–Smirnov distance, which exceeds 2.23 by chance once in 10,000. */
 function kolmogorov(sample: number[], cdf: (x: number) => number): number {
   const n = sample.length;
   const sorted = Float64Array.from(sample).sort();
@@ -24,7 +24,7 @@ function kolmogorov(sample: number[], cdf: (x: number) => number): number {
   return distance * Math.sqrt(n);
 }
 
-/** Chi-square distance of counts from equal shares. */
+/** Returns the chi-square statistic of counts against equal shares. */
 function unevenness(counts: ArrayLike<number>): number {
   const all = Array.from(counts);
   const mean = all.reduce((a, b) => a + b, 0) / all.length;
@@ -39,8 +39,8 @@ function correlation(xs: number[], ys: number[]): number {
   return covariance(xs, mx, ys, my) / Math.sqrt(covariance(xs, mx, xs, mx) * covariance(ys, my, ys, my));
 }
 
-describe("a stream", () => {
-  it("repeats itself from the same seed, draw for draw, whatever it did before", () => {
+describe("RandomStream", () => {
+  it("repeats the same draws after reseeding, regardless of earlier use", () => {
     const draws = (s: Stream) => drawn(50, () => [s.uint32(), s.uniform(), s.exponential(), s.normal()]);
     const stream = seeded();
     const first = draws(stream);
@@ -49,7 +49,7 @@ describe("a stream", () => {
     expect(draws(seeded())).toEqual(first);
   });
 
-  it("runs sfc32 as PractRand defines it", () => {
+  it("implements sfc32 as PractRand defines it", () => {
     let [a, b, c, d] = [20n, 7n, 19n, 69n];
     const word = (x: bigint) => BigInt.asUintN(32, x);
     const next = () => {
@@ -68,7 +68,7 @@ describe("a stream", () => {
     expect(drawn(1000, () => stream.uniform())).toEqual(drawn(1000, uniform));
   });
 
-  it("keeps its golden numbers", () => {
+  it("matches its golden values", () => {
     const stream = seeded();
     expect([stream.uint32(), stream.uniform(), stream.exponential(), stream.normal()]).toEqual([
       2172142626, 0.29722340422571614, 1.677203606547074, 0.25582000329770027,
@@ -112,7 +112,7 @@ describe("a stream", () => {
     expect(from(1, 0, 0, -2)).toBe(1 - 2 ** -53);
   });
 
-  it("draws exponentials: body, mean, variance and tail", () => {
+  it("draws exponentials with the right body, mean, variance and tail", () => {
     const stream = seeded();
     const sample = drawn(DRAWS, () => stream.exponential());
     expect(Math.min(...sample.slice(0, 50_000))).toBeGreaterThan(0);
@@ -136,7 +136,7 @@ describe("a stream", () => {
     }
   });
 
-  it("draws normals: body, mean, variance, both tails", () => {
+  it("draws normals with the right body, mean, variance and tails", () => {
     const stream = seeded();
     expect(
       kolmogorov(
@@ -167,18 +167,18 @@ describe("a stream", () => {
   });
 });
 
-describe("streams by name", () => {
+describe("named streams", () => {
   const names = ["node 0: hardware", "node 1: hardware", "node 0: repair"];
   const take = (streams: Streams, i: number, count = 5) => drawn(count, () => streams.of(i).uint32());
 
-  it("take any string for a seed and tell different strings apart", () => {
+  it("accept any string as a seed, and give different strings different keys", () => {
     const seeds = ["", " ", "0", "42", "hasim", "störung", "st\u{f6}rung ", "Ā", "\0", "\ud800", "x".repeat(300)];
     const keys = seeds.map((seed) => masterKey(seed).join());
     expect(new Set(keys).size).toBe(seeds.length);
     expect(keys).toEqual(seeds.map((seed) => masterKey(seed).join()));
   });
 
-  it("keep their golden numbers", () => {
+  it("match their golden values", () => {
     const streams = new Streams(masterKey("hasim"), names);
     streams.replication(5_000_000_000);
     expect([...masterKey("hasim"), ...take(streams, 1, 3)]).toEqual([
@@ -186,11 +186,11 @@ describe("streams by name", () => {
     ]);
   });
 
-  it("refuse a name twice, which would give the same numbers twice", () => {
+  it("reject a duplicate name, which would give identical numbers", () => {
     expect(() => new Streams(masterKey("a"), ["disk", "disk"])).toThrow(/"disk" and "disk"/);
   });
 
-  it("give a name the same numbers whoever else is there, in whatever order replications come", {
+  it("give a name the same numbers regardless of other names and of the order of replications", {
     tags: "deep",
   }, () => {
     const name = fc.string({ maxLength: 8, unit: "binary" });
@@ -219,7 +219,7 @@ describe("streams by name", () => {
     );
   });
 
-  it("start anew with each replication and run on within it", () => {
+  it("restart with each replication and continue within it", () => {
     const streams = new Streams(masterKey("a"), names);
     const zero = take(streams, 0, 10);
     streams.replication(1);
@@ -230,7 +230,7 @@ describe("streams by name", () => {
     expect(one).not.toEqual(zero);
   });
 
-  it("start from all over: any bit of the replication number moves half of the first bits", () => {
+  it("avalanche: flipping any bit of the replication number flips half of the first output bits", () => {
     const streams = new Streams(masterKey("avalanche"), names);
     const random = seeded();
     const first = (r: number) => {
@@ -251,7 +251,7 @@ describe("streams by name", () => {
     }
   });
 
-  it("are independent of their neighbours: names, replications and seeds that differ little", () => {
+  it("are independent for similar names, replications and seeds", () => {
     const many = Array.from({ length: 64 }, (_, i) => `node ${i}`);
     const streams = new Streams(masterKey("1"), many);
     const cousin = new Streams(masterKey("2"), many);
@@ -271,14 +271,14 @@ describe("streams by name", () => {
     expect(Math.abs(correlation(flat, other.flat()))).toBeLessThan(bound);
     expect(Math.abs(correlation(flat.slice(0, -1), flat.slice(1)))).toBeLessThan(bound);
     expect(Math.abs(correlation(flat.slice(0, -64), flat.slice(64)))).toBeLessThan(bound);
-    // The mean over all streams of a replication varies as it must: streams of one replication are independent.
+    // The mean over a replication's streams has the variance that independent streams would give.
     const spread = firsts.map((row) => row.reduce((a, b) => a + b, 0) / row.length - 0.5);
     const chiSquare = spread.reduce((sum, x) => sum + x * x * 12 * 64, 0);
     expect(chiSquare).toBeGreaterThan(chiSquareQuantile(0.0001, replications));
     expect(chiSquare).toBeLessThan(chiSquareQuantile(0.9999, replications));
   });
 
-  it("never share a start among 200 000 pairs of name and replication", () => {
+  it("never share a starting state among 200,000 pairs of name and replication", () => {
     const streams = new Streams(masterKey("1"), ["a", "b"]);
     const seen = new Set<string>();
     for (let r = 0; r < 100_000; r++) {

@@ -1,6 +1,6 @@
 import { Stream } from "../../../src/kernel/random/stream.js";
 
-/** Hits that 95 % coverage gives in 999 of 1 000 such studies (binomial 99.9 % band). */
+/** The range of hits that 95% coverage gives in 999 of 1,000 such studies (a 99.9% binomial band). */
 export const BAND_1000 = [926, 971] as const;
 export const BAND_400 = [364, 393] as const;
 

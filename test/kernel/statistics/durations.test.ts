@@ -18,26 +18,26 @@ const duration = fc.oneof(
 );
 const share = fc.double({ min: 0.001, max: 0.999, noNaN: true });
 
-describe("ranks of a quantile", () => {
+describe("quantile ranks", () => {
   it.each([
     [100, 0.95, 90, 100],
     [1000, 0.95, 936, 964],
     [300, 0.99, 293, 301],
     [59, 0.95, 52, 60],
     [20, 0.5, 6, 15],
-  ])("n = %d, q = %d: SciPy's binom.ppf", (n, q, low, high) => {
+  ])("n = %d, q = %d: match SciPy's binom.ppf", (n, q, low, high) => {
     expect(quantileRanks(n, q, 0.95)).toMatchObject({ low, high });
   });
 
   it.each([
     [100, 0.95, 98.3],
     [1000, 0.95, 95.8],
-  ])("n = %d, q = %d: covers %d %%", (n, q, percent) => {
+  ])("n = %d, q = %d: have a coverage of %d %%", (n, q, percent) => {
     const { low, high } = quantileRanks(n, q, 0.95);
     expect(Math.abs(100 * binomialBetween(n, q, low, high - 1) - percent)).toBeLessThan(0.06);
   });
 
-  it("never covers less than its level", () => {
+  it("never have less coverage than the confidence level", () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 400 }), share, (n, q) => {
         const { rank, low, high } = quantileRanks(n, q, 0.95);
@@ -49,26 +49,26 @@ describe("ranks of a quantile", () => {
     );
   });
 
-  it("takes the 7th of 100 for 7 %", () => {
+  it("pick the 7th of 100 for the 7% quantile", () => {
     expect(quantileRank(100, 0.07)).toBe(7);
     expect([quantileRank(1, 0.01), quantileRank(10, 0.999)]).toEqual([1, 10]);
   });
 
-  it("refuses what has no quantile", () => {
+  it("reject an empty sample and a quantile outside (0, 1)", () => {
     expect(() => quantileRanks(0, 0.5, 0.95)).toThrow(/at least one value/);
     expect(() => quantileRanks(9, 1, 0.95)).toThrow(/between 0 and 1, not 1/);
   });
 });
 
-describe("durations", () => {
-  it("a constant comes out exactly", () => {
+describe("duration histograms", () => {
+  it("report a constant duration exactly", () => {
     const timeouts = collect(Array.from({ length: 1000 }, () => 30.1));
     expect(timeouts.quantile(0.01)).toBe(30.1);
     expect(timeouts.quantileInterval(0.95, 0.95)).toEqual({ mean: 30.1, low: 30.1, high: 30.1, level: 0.95 });
     expect([timeouts.min, timeouts.max, timeouts.count]).toEqual([30.1, 30.1, 1000]);
   });
 
-  it("what takes exactly so long does so, though some last a little longer and moments are rounded", () => {
+  it("report a constant exactly despite slightly longer values and rounded timestamps", () => {
     const start = 3e8;
     const lasts = (i: number) => (i % 10 === 0 ? 810 + (i % 17) / 10 : start + i / 7 + 810 - (start + i / 7));
     const seen = Array.from({ length: 2000 }, (_, i) => lasts(i));
@@ -80,11 +80,11 @@ describe("durations", () => {
     }
   });
 
-  it("with few outages p99 may be more than the longest seen", () => {
+  it("leave p99 unbounded above when there are few values", () => {
     expect(collect([1, 2, 3]).quantileInterval(0.99, 0.95)).toMatchObject({ mean: 3, high: Number.POSITIVE_INFINITY });
   });
 
-  it("nothing seen: nothing known", () => {
+  it("report nothing when empty", () => {
     const none = new Durations();
     expect(none.quantile(0.5)).toBeNull();
     expect(none.quantileInterval(0.5, 0.95)).toEqual({
@@ -96,14 +96,14 @@ describe("durations", () => {
     expect([none.count, none.max]).toEqual([0, 0]);
   });
 
-  it("zero is a duration, a negative one is not", () => {
+  it("accept zero and reject negative durations", () => {
     expect(collect([0, -0, 5]).quantile(0.5)).toBe(0);
     expect(collect([Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY]).max).toBe(Number.POSITIVE_INFINITY);
     expect(() => new Durations().add(-1)).toThrow(/zero or more, not -1/);
     expect(() => new Durations().add(Number.NaN)).toThrow(RangeError);
   });
 
-  it("says the same as a sorted list, within 0.4 %", () => {
+  it("agree with a sorted list within 0.4%", () => {
     fc.assert(
       fc.property(fc.array(duration, { minLength: 1, maxLength: 300 }), share, (values, q) => {
         const sorted = [...values].sort((a, b) => a - b);
@@ -116,7 +116,7 @@ describe("durations", () => {
     );
   });
 
-  it("does not depend on order, nor on how parts were packed and merged", () => {
+  it("do not depend on insertion order or on how parts are serialized and merged", () => {
     fc.assert(
       fc.property(fc.array(duration, { maxLength: 200 }), fc.nat({ max: 200 }), (values, cut) => {
         const whole = collect(values).bins();
@@ -130,7 +130,7 @@ describe("durations", () => {
     );
   });
 
-  it("quantiles rise with q", () => {
+  it("have quantiles that increase with q", () => {
     fc.assert(
       fc.property(fc.array(duration, { minLength: 1 }), share, share, (values, a, b) => {
         const durations = collect(values);
@@ -141,7 +141,7 @@ describe("durations", () => {
     );
   });
 
-  it("covers the true p95 of lognormal durations in 95.8 % of runs, as the ranks do", () => {
+  it("cover the true p95 of lognormal durations in 95.8% of runs, as the ranks predict", () => {
     const stream = streamOf(64);
     const law = lognormal({ mean: 30, sigma: 0.5 });
     const truth = law.inverseHazard(Math.log(20));

@@ -14,26 +14,26 @@ function expectEnds({ low, high }: Interval, [a, b]: readonly [number, number], 
   expect(high).toBeCloseTo(b, digits);
 }
 
-describe("the mean of replications", () => {
-  it("is what SciPy's t.interval says", () => {
+describe("the confidence interval of a mean", () => {
+  it("matches SciPy's t.interval", () => {
     const values = [4.2, 3.9, 5.1, 4.8, 4.4];
     expectEnds(meanInterval(values, 0.95), [3.888415185314205, 5.071584814685794]);
     expectEnds(meanInterval(values, 0.9), [4.025761526613106, 4.934238473386893]);
     expect(meanInterval(values, 0.95).mean).toBeCloseTo(4.48, 14);
   });
 
-  it("says nothing of the spread after one replication, and nothing at all after none", () => {
+  it("has infinite bounds for one value and no mean for none", () => {
     expect(meanInterval([3], 0.95)).toEqual({ mean: 3, low: -infinite, high: infinite, level: 0.95 });
     expect(meanInterval([], 0.95)).toEqual({ mean: null, low: -infinite, high: infinite, level: 0.95 });
   });
 
-  it("is a point only when nothing varies", () => {
+  it("has zero width only if all values are equal", () => {
     expect(meanInterval([3, 3, 3], 0.95)).toEqual({ mean: 3, low: 3, high: 3, level: 0.95 });
     const barely = meanInterval([1, 1 + 2 ** -52, 1], 0.95);
     expect(barely.low).toBeLessThan(barely.high);
   });
 
-  it("has ends that differ whenever values do, and contains the mean", () => {
+  it("contains the mean, and has positive width whenever the values differ", () => {
     fc.assert(
       fc.property(fc.array(fc.double({ min: -1e9, max: 1e9, noNaN: true }), { minLength: 2 }), (values) => {
         const { mean, low, high } = meanInterval(values, 0.95);
@@ -45,7 +45,7 @@ describe("the mean of replications", () => {
     );
   });
 
-  it("covers the answer in 95 % of runs of exponential data", () => {
+  it("covers the true mean of exponential data in 95% of runs", () => {
     const stream = streamOf(41);
     let hits = 0;
     for (let run = 0; run < 1000; run++) {
@@ -59,7 +59,7 @@ describe("the mean of replications", () => {
     expect(hits).toBeLessThanOrEqual(BAND_1000[1]);
   });
 
-  it("a paired difference forgets what the pairs share", () => {
+  it("cancels common variation in a paired difference", () => {
     const storms = [10, 500, 3, 77];
     const better = storms.map((storm, i) => storm - 1 - 0.01 * i);
     expect(pairedDifference(storms, better, 0.95)).toMatchObject({ mean: expect.closeTo(1.015, 12) });
@@ -67,19 +67,19 @@ describe("the mean of replications", () => {
     expect(() => pairedDifference([1], [1, 2], 0.95)).toThrow(/as many of the one \(1\) as of the other \(2\)/);
   });
 
-  it("sums without losing the small among the large", () => {
+  it("sums small values among large ones without loss", () => {
     expect(compensatedSum([1, 1e100, 1, -1e100])).toBe(2);
     expect(compensatedSum([1, infinite])).toBe(infinite);
     expect(compensatedSum([])).toBe(0);
   });
 
-  it("refuses a level that is no level", () => {
+  it("rejects a confidence level outside (0, 1)", () => {
     for (const level of [0, 1, 95, Number.NaN]) expect(() => meanInterval([1, 2], level)).toThrow(RangeError);
   });
 });
 
-describe("the rate of a Poisson process", () => {
-  it("is bounded by 3.0/T when nothing was seen", () => {
+describe("the confidence interval of a Poisson rate", () => {
+  it("is bounded by 3.0/T when no event was observed", () => {
     const { mean, low, high } = poissonRateInterval(0, 200, 0.95);
     expect([mean, low]).toEqual([null, 0]);
     expect(high).toBeCloseTo(2.995732273553991 / 200, 14);
@@ -90,29 +90,29 @@ describe("the rate of a Poisson process", () => {
     [5, 1.6234863901184207, 11.66833207932267],
     [20, 12.216519585403944, 30.8883779026746],
     [300, 267.00927523296633, 335.94112555257067],
-  ])("is Garwood's for %d events, from SciPy's chi2", (count, low, high) => {
+  ])("matches Garwood's interval for %d events, from SciPy's chi2", (count, low, high) => {
     expectEnds(poissonRateInterval(count, 1, 0.95), [low, high], 9);
     expectEnds(poissonRateInterval(count, 50, 0.95), [low / 50, high / 50], 9);
   });
 
-  it("refuses what cannot be counted", () => {
+  it("rejects a fractional count and zero exposure", () => {
     expect(() => poissonRateInterval(1.5, 1, 0.95)).toThrow(/whole number, not 1.5/);
     expect(() => poissonRateInterval(1, 0, 0.95)).toThrow(/exposure must be above zero/);
   });
 });
 
-describe("a share of trials", () => {
+describe("the Clopper–Pearson interval", () => {
   it.each([
     [0, 20, [0, 0.16843347098308548]],
     [3, 20, [0.03207093718554477, 0.37892682654529564]],
     [10, 10, [0.6915028921812371, 1]],
     [999, 1000, [0.9944410757201502, 0.9999746825125083]],
     [37, 400, [0.06596594259068848, 0.1252433130966564]],
-  ] as const)("%d of %d, from SciPy's proportion_ci", (successes, n, exact) => {
+  ] as const)("matches SciPy's proportion_ci for %d of %d", (successes, n, exact) => {
     expectEnds(clopperPearson(successes, n, 0.95), exact);
   });
 
-  it("is never 0 % or 100 %, and unknown before the first trial", () => {
+  it("never estimates 0% or 100%, and is unknown without trials", () => {
     expect(clopperPearson(0, 20, 0.95).mean).toBeNull();
     expect(clopperPearson(20, 20, 0.95).mean).toBeNull();
     expect(clopperPearson(0, 0, 0.95)).toEqual({ mean: null, low: 0, high: 1, level: 0.95 });
@@ -123,7 +123,7 @@ describe("a share of trials", () => {
   it.each([
     [0.999, 1000, 98.1],
     [0.99, 200, 98.4],
-  ])("covers p = %d, n = %d as tabulated", (p, n, tabulated) => {
+  ])("has the tabulated coverage for p = %d, n = %d", (p, n, tabulated) => {
     let covered = 0;
     for (let k = 0; k <= n; k++) {
       const { low, high } = clopperPearson(k, n, 0.95);

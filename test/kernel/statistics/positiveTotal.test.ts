@@ -16,7 +16,7 @@ interface Run {
   readonly events: Events;
 }
 
-/** Outages that come as a Poisson process, `expected` of them on average over all replications of one year each. */
+/** Generates Poisson outages, `expected` of them on average in total over replications of one year each. */
 function outages(stream: Stream, expected: number, lasts: Law, replications: number): Run {
   const totals = new Float64Array(replications);
   const events = { count: 0, sum: 0, sumOfSquares: 0 };
@@ -30,7 +30,7 @@ function outages(stream: Stream, expected: number, lasts: Law, replications: num
   return { totals, events };
 }
 
-/** In how many of the runs the interval contains the true downtime per year. */
+/** Counts the runs in which the interval contains the true downtime per year. */
 function hits(runs: number, expected: number, lasts: Law, replications: number, seed: number): number {
   const stream = streamOf(seed);
   const truth = (expected * lasts.mean) / replications;
@@ -59,14 +59,14 @@ const durations: readonly [string, Law][] = [
 ];
 
 describe("downtime per year from few outages", () => {
-  it("no outage: no mean, and a bound of 3.0 outages over the whole time, each of the named length", () => {
+  it("with no outage, has no mean and is bounded by 3.0 outages of the assumed length", () => {
     const none = { count: 0, sum: 0, sumOfSquares: 0 };
     const { mean, low, high } = positiveTotalInterval([0, 0, 0, 0], 50, none, 0.95, 3600);
     expect([mean, low]).toEqual([null, 0]);
     expect(high).toBeCloseTo((2.995732273553991 / 200) * 3600, 10);
   });
 
-  it("one outage tells little: the interval spans a factor of thousands, and neither end is zero", () => {
+  it("with one outage, spans a factor of thousands and has a positive lower bound", () => {
     const one = { count: 1, sum: 60, sumOfSquares: 3600 };
     const { mean, low, high } = positiveTotalInterval([0, 60, 0], 1, one, 0.95, 60);
     expect(mean).toBe(20);
@@ -75,63 +75,63 @@ describe("downtime per year from few outages", () => {
     expect(high / low).toBeLessThan(1e5);
   });
 
-  it("downtime of an outage that began before is taken for one outage", () => {
+  it("treats downtime from an outage that began earlier as one outage", () => {
     const none = { count: 0, sum: 0, sumOfSquares: 0 };
     const one = { count: 1, sum: 60, sumOfSquares: 3600 };
     expect(positiveTotalInterval([60], 1, none, 0.95, 9)).toEqual(positiveTotalInterval([60], 1, one, 0.95, 9));
   });
 
-  it("equal outages in plenty, but few replications: Garwood's limits for their number", () => {
+  it("uses Garwood's limits for many equal outages in few replications", () => {
     const many = { count: 400, sum: 400, sumOfSquares: 400 };
     const { low, high } = positiveTotalInterval([200, 200], 1, many, 0.95, 1);
     expect(low / 200).toBeCloseTo(361.76 / 400, 3);
     expect(high / 200).toBeCloseTo(441.19 / 400, 3);
   });
 
-  it("many outages and replications: Student's t", () => {
+  it("uses Student's t for many outages and replications", () => {
     const { totals, events } = outages(streamOf(1), 2000, exponential({ mean: 30 }), 100);
     expect(effectiveEvents(events)).toBeGreaterThan(300);
     expect(positiveTotalInterval(totals, 1, events, 0.95, 1)).toEqual(meanInterval(totals, 0.95));
   });
 
-  it("equal outages count whole, one giant among dwarfs counts as one", () => {
+  it("counts equal outages in full, and one huge outage among tiny ones as one", () => {
     expect(effectiveEvents({ count: 7, sum: 21, sumOfSquares: 63 })).toBe(7);
     expect(effectiveEvents({ count: 1001, sum: 1e9 + 1000, sumOfSquares: 1e18 + 1000 })).toBeCloseTo(1, 5);
     expect(effectiveEvents({ count: 0, sum: 0, sumOfSquares: 0 })).toBe(0);
   });
 
-  it("refuses no exposure", () => {
+  it("rejects zero exposure", () => {
     const none = { count: 0, sum: 0, sumOfSquares: 0 };
     expect(() => positiveTotalInterval([], 1, none, 0.95, 1)).toThrow(/exposure must be above zero/);
   });
 });
 
-describe("a 95 % interval contains the known answer, in 1 000 runs", () => {
-  it.each(durations)("about 5 outages: 92.6-99.5 %%, %s", (_name, lasts) => {
+describe("coverage of the 95% interval in 1,000 runs", () => {
+  it.each(durations)("is 92.6-99.5%% with about 5 outages: %s", (_name, lasts) => {
     const covered = hits(1000, 5, lasts, 50, 51);
     expect(covered).toBeGreaterThanOrEqual(926);
     expect(covered).toBeLessThanOrEqual(995);
   });
 
-  it.each(durations)("about 30 outages: 92.6-97.1 %%, %s", (_name, lasts) => {
+  it.each(durations)("is 92.6-97.1%% with about 30 outages: %s", (_name, lasts) => {
     const covered = hits(1000, 30, lasts, 50, 52);
     expect(covered).toBeGreaterThanOrEqual(BAND_1000[0]);
     expect(covered).toBeLessThanOrEqual(BAND_1000[1]);
   });
 
-  it.each(durations)("about 300 outages: 92.6-97.1 %%, %s", (_name, lasts) => {
+  it.each(durations)("is 92.6-97.1%% with about 300 outages: %s", (_name, lasts) => {
     const covered = hits(1000, 300, lasts, 50, 53);
     expect(covered).toBeGreaterThanOrEqual(BAND_1000[0]);
     expect(covered).toBeLessThanOrEqual(BAND_1000[1]);
   });
 
-  it("about 2 000 outages, by Student's t", () => {
+  it("is nominal with about 2,000 outages, using Student's t", () => {
     const covered = hits(400, 2000, exponential({ mean: 30 }), 50, 54);
     expect(covered).toBeGreaterThanOrEqual(BAND_400[0]);
     expect(covered).toBeLessThanOrEqual(BAND_400[1]);
   });
 
-  it("where plain Student's t over replications would not", () => {
+  it("is too low for plain Student's t with few outages", () => {
     const stream = streamOf(55);
     let covered = 0;
     for (let run = 0; run < 1000; run++) {
@@ -142,14 +142,14 @@ describe("a 95 % interval contains the known answer, in 1 000 runs", () => {
   });
 });
 
-it("two outages in 3000 years are no reason to fear for the whole year, however sure one wants to be", () => {
+it("two outages in 3,000 years give an upper bound far below a year, even at a very high confidence level", () => {
   const totals = new Float64Array(3000);
   [totals[7], totals[2100]] = [600, 17_000];
   const events = { count: 2, sum: 17_600, sumOfSquares: 600 ** 2 + 17_000 ** 2 };
   const { mean, low, high } = positiveTotalInterval(totals, 1, events, 0.9998, 4 * 3600, 31_557_600);
   expect(mean).toBeCloseTo(17_600 / 3000, 9);
   expect(low).toBeGreaterThan(0);
-  // 14 outages of 40 h at the very most, by Garwood's limit for two.
+  // At most 14 outages of 40 h, by Garwood's limit for two events.
   expect(high).toBeLessThan((14 * 10 * 4 * 3600) / 3000);
   expect(high).toBeGreaterThan(10 * mean!);
 });

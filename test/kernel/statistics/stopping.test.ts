@@ -5,8 +5,8 @@ import { BAND_1000, streamOf } from "./coverage.js";
 
 const estimate = (half: number) => ({ mean: 100, low: 100 - half, high: 100 + half, level: 0.95 });
 
-describe("when to stop", () => {
-  it("looks first at 30 replications, then at 10 % more each time", () => {
+describe("the stopping rule", () => {
+  it("checks first at 30 replications, then after 10% more each time", () => {
     const looks = [0];
     while (looks.length < 8) looks.push(nextLook(looks[looks.length - 1]));
     expect(looks).toEqual([0, 30, 33, 37, 41, 46, 51, 57]);
@@ -15,13 +15,13 @@ describe("when to stop", () => {
     expect(nextLook(100)).toBe(110);
   });
 
-  it("stops at half-widths of at most g/(1 + g) of the mean", () => {
+  it("stops at a half-width of at most g/(1 + g) of the mean", () => {
     const asked = { relative: 0.25 };
     expect(precisionReached(30, estimate(20), 100, asked)).toBe(true);
     expect(precisionReached(30, estimate(20.1), 100, asked)).toBe(false);
   });
 
-  it("goes on with few replications, few events, or nothing seen, however narrow the interval", () => {
+  it("continues with few replications, few events or no observation, however narrow the interval", () => {
     const asked = { relative: 0.05 };
     expect(precisionReached(29, estimate(0), 1e6, asked)).toBe(false);
     expect(precisionReached(300, estimate(0), 99, asked)).toBe(false);
@@ -30,7 +30,7 @@ describe("when to stop", () => {
     expect(() => precisionReached(300, estimate(0), 1e6, { relative: 0 })).toThrow(RangeError);
   });
 
-  it("an interval that was stopped for being narrow still covers", { tags: "deep" }, () => {
+  it("keeps nominal coverage when stopping on a narrow interval", { tags: "deep" }, () => {
     const stream = streamOf(70);
     let hits = 0;
     for (let run = 0; run < 1000; run++) {

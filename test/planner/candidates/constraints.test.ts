@@ -11,11 +11,11 @@ import { catalogue, scenario } from "../../scenario/catalogue.js";
 import { planOf } from "../ask.js";
 
 const CONTRACT = "repairContracts: [four-hour]";
-/** Needs for a service that keeps data, whose region may be lost. */
+/** The needs of a stateful service whose region may fail. */
 const needs = (sites: string, constraints = "", objectives = "rto: {region: 4h}, rpo: {region: 0s}") =>
   `needs: {services: [{kind: stateful}], objectives: {${objectives}}, sites: {${sites}}, constraints: {${CONTRACT}, maxNodes: 2${constraints}}}`;
 
-/** What a plan has to choose from. */
+/** Generates the candidates of a request. */
 function choice(text: string) {
   const asked = readQuestion({ text, fileName: "x.yaml", catalogue, overrides: { environment: "none" } });
   if ("problems" in asked) throw new Error(asked.problems.map(formatProblem).join("\n"));
@@ -31,8 +31,8 @@ const settingsOf = ({ candidates }: Choice, design: string) =>
 const whyNot = ({ unfit }: Choice, design: string) =>
   unfit.filter(({ architecture }) => architecture === design).map(({ why }) => why);
 
-describe("sites that a plan may use", () => {
-  test("where there is one, nothing stands in two, and what would need them is named with the reason", () => {
+describe("site constraints", () => {
+  test("with one site, no design spans two, and the excluded ones are listed with the reason", () => {
     const one = choice(needs("max: 1"));
     expect(settingsOf(one, "active-passive")).toEqual(["in 1 region"]);
     expect(whyNot(one, "active-passive")).toEqual(["in more than one site: one is all there may be"]);
@@ -40,21 +40,21 @@ describe("sites that a plan may use", () => {
     expect(settingsOf(choice(needs("max: 2")), "active-passive")).toContain("in 2 regions, synchronous copy");
   });
 
-  test("a second site is offered where that alone would do", { tags: "deep" }, () => {
+  test("suggests a second site if that alone makes the plan feasible", { tags: "deep" }, () => {
     const { obstacle } = planOf(needs("max: 1", "", "rto: {region: 1h}, compliance: {years: 99%}"));
     const lifted = obstacle?.relaxations.find(({ objective }) => objective === "sites.max");
     expect(lifted).toMatchObject({ value: 2, to: expect.stringContaining("in-2-regions") });
     expect(lifted?.text).toMatch(/^a second site, with active-passive of 2 nodes/);
   });
 
-  test("sites are considered where their distance or their number is said, whatever is asked of their loss", () => {
+  test("considers sites if their distance or number is given, even without a target for their loss", () => {
     const none = choice(needs("third: true", "", "rto: 48h"));
     expect(settingsOf(none, "active-passive")).toEqual([null]);
     const two = choice(needs("distances: [400km]", "", "rto: 48h"));
     expect(settingsOf(two, "active-passive")).toContain("in 2 sites, synchronous copy");
   });
 
-  test("a write waits for the nearest copy there and back: 5 µs a kilometre of fibre, 1.4 times the way", {
+  test("a write waits a round trip to the nearest replica: 5 µs per km of fiber, over 1.4 times the distance", {
     tags: "deep",
   }, () => {
     const asked = needs(
@@ -74,7 +74,7 @@ describe("sites that a plan may use", () => {
     }
   });
 
-  test("of listed sites that are alike the nearest is taken, wherever it stands in the list", { tags: "deep" }, () => {
+  test("chooses the nearest of equivalent sites, regardless of their order", { tags: "deep" }, () => {
     const sites = "sites: [{name: Berlin, nodes: 2}, {name: Ulm, nodes: 0}, {name: Bonn, nodes: 0}]\nnodes: 2\n";
     const asked = planOf(
       `${sites}${needs("distances: [600km, 500km], writeWithin: 8ms", "", "rto: 10min, rpo: 0s, availability: 99.99%")}`,
@@ -86,14 +86,14 @@ describe("sites that a plan may use", () => {
     });
   });
 
-  test("with no third place only who needs no vote stands in two sites", () => {
+  test("without a third site, only designs that need no witness span two sites", () => {
     const text = needs("third: false");
     expect(settingsOf(choice(text), "active-passive")).toEqual(["in 1 region"]);
     expect(whyNot(choice(text), "active-passive")[0]).toContain("no third place for a vote");
     expect(settingsOf(choice(text), "quorum")).toEqual(["in 1 region", "in 2 regions"]);
   });
 
-  test("a vote at a third site decides between two, and is paid for", { tags: "deep" }, () => {
+  test("a witness at a third site arbitrates between two, and adds to the cost", { tags: "deep" }, () => {
     const text = needs("third: true", ", architectures: [hot-standby]", "rto: {region: 1h}, compliance: {years: 99%}");
     const { candidates } = planOf(text);
     const person = candidates.find(({ settings }) => settings === "in 2 regions, synchronous copy");
@@ -102,12 +102,12 @@ describe("sites that a plan may use", () => {
     );
     // A small rented machine: $0.02 an hour.
     expect(vote!.infrastructure - person!.infrastructure).toBeCloseTo(180, 6);
-    // A person takes 45 min on average to declare it.
+    // An operator takes 45 min on average to declare the site lost.
     expect(person?.rto).toBe("missed");
     expect(vote!.kept!.low).toBeGreaterThan(person!.kept!.high);
   });
 
-  test("with no third place a pair over two racks gets no witness", () => {
+  test("without a third site, a pair in two racks gets no witness", () => {
     const racks =
       "network: {racks: [{name: left, nodes: 1}, {name: right, nodes: 1}]}\nnodes: 2\narchitecture: active-passive\n";
     const of = (sites: string) =>
@@ -117,21 +117,21 @@ describe("sites that a plan may use", () => {
   });
 });
 
-describe("what else a person rules out", () => {
-  test("a person declares that a site is lost: nothing fails over between sites by itself", () => {
+describe("other constraints", () => {
+  test("without automatic site failover, no design fails over between sites by itself", () => {
     const asked = choice(needs("max: 2", ", automaticSiteFailover: false"));
     expect(settingsOf(asked, "active-passive")).toEqual(["in 1 region"]);
     expect(settingsOf(asked, "hot-standby")).toContain("in 2 regions, synchronous copy");
     expect(whyNot(asked, "multi-site")[0]).toContain("a person is to declare");
   });
 
-  test("without a cloud nothing launches servers when it needs them", () => {
+  test("without a cloud, no design launches servers on demand", () => {
     const asked = choice(needs("max: 2", ", automaticSiteFailover: false, cloud: false"));
     expect(whyNot(asked, "pilot-light")).toEqual(["it launches servers when it needs them, which takes a cloud"]);
     expect(settingsOf(asked, "hot-standby")).not.toEqual([]);
   });
 
-  test("a design runs on a platform that is for it, with its timeouts, as run --platform has them", {
+  test("a design runs only on a platform that supports it, with the same timeouts as run --platform", {
     tags: "deep",
   }, () => {
     const asked = planOf(needs("max: 1", ", platforms: [patroni, galera]", "rto: 48h"));
@@ -149,7 +149,7 @@ describe("what else a person rules out", () => {
   });
 });
 
-describe("constraints that contradict one another are problems with a place and a way out", () => {
+describe("contradictory constraints are reported with a location and a fix", () => {
   const problems = (text: string) => {
     const found = plan({ text, fileName: "x.yaml", catalogue });
     return "problems" in found ? found.problems.map(formatProblem) : [];
@@ -175,7 +175,7 @@ describe("constraints that contradict one another are problems with a place and 
     expect(problems(text)).toEqual([expect.stringMatching(sentence)]);
   });
 
-  test("and are told under their flags", async () => {
+  test("are reported under their flags", async () => {
     const { stderr, code } = await hasim(["plan", "--max-sites", "1", "--third-site", "true"]);
     expect([code, stderr]).toEqual([2, expect.stringMatching(/^--third-site /)]);
   });

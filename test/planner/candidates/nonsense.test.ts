@@ -7,7 +7,7 @@ test.each([
   ["a budget of nothing", ["--budget", "$0/y"], /--budget .*buys nothing/],
   ["a negative budget", ["--budget=-$5/y"], /--budget .*-\$5\/y/],
   ["a negative time", ["--rto=-5s"], /--rto .*negative/],
-])("needs that make no sense are an error with a sentence: %s", async (_, flags, sentence) => {
+])("rejects impossible needs with a message: %s", async (_, flags, sentence) => {
   const { stderr, stdout, code } = await hasim(["plan", ...flags]);
   expect(stderr).toMatch(sentence);
   expect([stdout, code]).toEqual(["", 2]);

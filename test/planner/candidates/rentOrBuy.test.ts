@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { problems, scenario } from "../../scenario/catalogue.js";
 import { planOf } from "../ask.js";
 
-/** A service on one node: nothing but prices decides. */
+/** A single-node service, so that only prices decide. */
 const question = (instance: string, server = "$12000") => `
 state: stateless
 prices: {like: own-hardware, server: ${server}}
@@ -10,13 +10,16 @@ needs:
   prices: [{like: own-hardware, server: ${server}}, {like: cloud, instance: ${instance}}]
   constraints: {architectures: [single], repairContracts: [four-hour, cloud-replace]}`;
 
-/** A year of one's own server: a fifth of it and a tenth for its contract, power, room, ten hours of work. */
+/**
+ * The annual cost of an owned server: a fifth of its price, a tenth for the contract, power, rack space and ten staff
+ * hours.
+ */
 const owned = (server: number) => server * (1 / 5 + 1 / 10) + 660 + 900 + 10 * 100;
-/** A year of a rented one: its volume and as much work. */
+/** The annual cost of a rented server: the instance, its volume and ten staff hours. */
 const rented = (instance: number) => instance + 96 + 10 * 100;
 
-describe("servers of one's own or rented ones", () => {
-  test("each is paid for by its own list, and the cheaper one is the advice", () => {
+describe("buying or renting servers", () => {
+  test("prices each from its own list, and recommends the cheaper", () => {
     const { candidates, recommendation } = planOf(question("$5000/y"));
     expect(Object.fromEntries(candidates.map(({ id, infrastructure }) => [id, infrastructure]))).toEqual({
       "single/1/four-hour": expect.closeTo(owned(12_000), 6),
@@ -30,7 +33,7 @@ describe("servers of one's own or rented ones", () => {
     ["$5000/y", "serverPrice", "below", (rented(5000) - owned(0)) / 0.3],
     ["$6000/y", "instancePrice", "below", owned(12_000) - rented(0)],
     ["$6000/y", "serverPrice", "above", (rented(6000) - owned(0)) / 0.3],
-  ])("at %s an instance, the %s at which the advice flips lies %s: %d", (instance, input, direction, value) => {
+  ])("at %s per instance, the break-even %s is %s %d", (instance, input, direction, value) => {
     const flips = planOf(question(instance)).recommendation?.wouldChangeIf ?? [];
     const flip = flips.find((one) => one.input === input);
     expect(flip).toMatchObject({ direction });
@@ -38,7 +41,7 @@ describe("servers of one's own or rented ones", () => {
     expect((flip?.value ?? 0) / value).toBeLessThan(1.005);
   });
 
-  test("a repair contract brings the prices of what it repairs", () => {
+  test("a repair contract selects its price list", () => {
     expect(scenario("{architecture: single, repairContract: cloud-replace}").prices.name).toBe("cloud");
     const { candidates } = planOf(
       "prices: {like: own-hardware, exchange: €0.5}\nneeds: {constraints: {architectures: [single], repairContracts: [four-hour, cloud-replace]}}",
@@ -48,7 +51,7 @@ describe("servers of one's own or rented ones", () => {
     );
   });
 
-  test("a wrong list is named with its flag", () => {
+  test("reports an unknown price list under its flag", () => {
     const [problem] = problems("needs: {}", { "needs.prices": "[clowd]" });
     expect(problem).toMatch(/^--price-lists needs\.prices.*try "cloud"/);
   });
@@ -63,7 +66,7 @@ describe("servers of one's own or rented ones", () => {
     ["needs: {prices: [cloud, own-hardwear]}", 'try "own-hardware"'],
     ["needs: {constraints: {cloud: false}, prices: [own-hardware, cloud]}", 'needs.prices[1]: "cloud" takes a cloud'],
     ["needs: {prices: [cloud, own-hardware]}\nrepair: 4h", "needs.prices[1]: brings repairs of its own"],
-  ])("%s is refused", (text, problem) => {
+  ])("rejects %s", (text, problem) => {
     expect(problems(text).join("\n")).toContain(problem);
   });
 });

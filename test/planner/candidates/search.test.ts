@@ -38,7 +38,7 @@ node: {failures: {gpu: {life: 400d, repair: {exponential: 100d}, crew: false}}}
 checkpoints: {takes: 1s, restart: 1s}
 prices: {like: own-hardware, server: $300k}
 needs: {services: [{kind: training}], ${price} constraints: {repairContracts: [spare-on-shelf]}}`;
-  /** A server written off in five years, with its power, rack space and one hour of staff. */
+  /** A server amortized over five years, with its power, rack space and one staff hour. */
   const SPARE = 61_660;
   const bestAt = (perYear: number): number => {
     const totals = Array.from(
@@ -48,7 +48,7 @@ needs: {services: [{kind: training}], ${price} constraints: {repairContracts: [s
     return totals.indexOf(Math.min(...totals));
   };
 
-  it("are added while the next one pays, and a run prices lost work as the plan does", () => {
+  it("are added while the next one pays off, and a run prices lost work as the plan does", () => {
     const advice = findAdvice(job("downtimeCost: $6000/h,"))!;
     expect(advice.nodes - 16).toBe(bestAt(6000 * HOURS));
     expect(advice.nodes - 16).toBeGreaterThan(10);
@@ -56,7 +56,7 @@ needs: {services: [{kind: training}], ${price} constraints: {repairContracts: [s
     expect(cost.outage!.mean).toBeCloseTo((1 - figures.effectiveTime!.mean!) * 6000 * HOURS, 3);
   });
 
-  it("are weighed against the price of the idle nodes if downtime has none", { tags: "deep" }, () => {
+  it("are weighed against the price of idle nodes if downtime has no cost", { tags: "deep" }, () => {
     const { recommendation, assumptions, candidates } = plan(job(""));
     const withoutSpares = candidates.find(({ nodes }) => nodes === 16)!.infrastructure;
     expect(recommendation!.candidate.nodes - 16).toBe(bestAt(withoutSpares));
@@ -70,7 +70,7 @@ describe("services that share spares", () => {
 node: {failures: {machine: {life: 90d, repair: {exponential: 10d}, crew: false}}}
 needs: {services: [{count: 8}], objectives: ${objectives}, constraints: {architectures: [n+m], repairContracts: [four-hour]}}`;
 
-  it("get more than two if the availability takes them", () => {
+  it("get more than two if the availability target requires it", () => {
     const unserved = (spares: number) =>
       binomial(8 + spares, 0.1).reduce((sum, p, k) => sum + (p * Math.max(0, k - spares)) / 8, 0);
     const advice = findAdvice(pool("{availability: 99.97%}"))!;
@@ -79,7 +79,7 @@ needs: {services: [{count: 8}], objectives: ${objectives}, constraints: {archite
     expectRunToAgree(advice);
   });
 
-  it("get more than two if the RTO takes them", () => {
+  it("get more than two if the RTO requires it", () => {
     // A failure finds no spare if as many of the other nodes are down as there are spares.
     const needed = firstThat((spares) => moreThan(spares - 1, 7 + spares, 0.1) < 0.04);
     expect(needed).toBe(4);
@@ -98,13 +98,13 @@ needs:
   constraints: {architectures: [orchestrated], repairContracts: [four-hour]}`;
   const VMS = "{count: 120, perNode: 20, are: services}";
 
-  it("120 VMs at 20 a host take six hosts, and a seventh to fail over to", { tags: "deep" }, () => {
+  it("120 VMs at 20 per host need six hosts, and a seventh to fail over to", { tags: "deep" }, () => {
     const advice = findAdvice(hosts(VMS, "{count: 120}", "99.99%"))!;
     expect(advice.nodes).toBe(7);
     expectRunToAgree(advice);
   });
 
-  it("hosts are filled completely only where no further one is allowed", () => {
+  it("hosts are filled completely only if no further host is allowed", () => {
     const text = hosts(VMS, "{count: 120}", "99.99%").replace("{architectures", "{maxNodes: 6, architectures");
     expect(listCandidates(text).map(({ nodes }) => nodes)).toEqual([6]);
   });
@@ -121,7 +121,7 @@ needs:
   });
 });
 
-describe("no fixed number ends the search", () => {
+describe("the size search has no fixed limit", () => {
   const tier = (failures: string, nodes: number, more = "") => `${INSTANT}${more}
 node: {failures: {machine: ${failures}}}
 needs:
@@ -136,7 +136,7 @@ needs:
     expect(listCandidates(tier(OFTEN, 200)).map(({ nodes }) => nodes)).toContain(200 + sparesFor(200));
   });
 
-  it("capacity tries more than twelve", { tags: "deep" }, () => {
+  it("capacity planning tries more than twelve spares", { tags: "deep" }, () => {
     const text = tier("{life: 1y, repair: {exponential: 1y}, crew: false}", 3).replace("99.9%", "99.7%");
     const found = capacity({ text, fileName: "x.yaml", catalogue });
     if ("problems" in found) throw new Error(JSON.stringify(found.problems));
@@ -144,8 +144,8 @@ needs:
     expect(found.steps[0]!.nodes).toBe(3 + 13);
   });
 
-  it("it goes on where the first estimate misses a source of downtime", () => {
-    // The estimate counts failures of single nodes. Here shocks, which take each node by chance, keep a fifth of them down.
+  it("continues if the first estimate misses a source of downtime", () => {
+    // The estimate counts independent node failures. Here common-cause shocks keep a fifth of the nodes down.
     const shocks = "commonCause: {every: 4d, perNode: 1%, repair: {exponential: 100d}, crew: false}";
     const text = tier("{life: 100000y, repair: {exponential: 1h}, crew: false}", 1, shocks);
     expect(Math.max(...listCandidates(text).map(({ nodes }) => nodes))).toBe(3);
@@ -161,7 +161,7 @@ needs:
   it.each([
     ["{count: 999999999}", "at most 1000000"],
     ["{demand: 4000000000000/s, capacityPerNode: 1/s}", "at most 20000"],
-  ])("but %s is refused", (service, limit) => expect(() => plan(`needs: {services: [${service}]}`)).toThrow(limit));
+  ])("but rejects %s", (service, limit) => expect(() => plan(`needs: {services: [${service}]}`)).toThrow(limit));
 
   it("the queueing model does not overflow where repairs pile up", () => {
     // One crew keeps a Poisson number of nodes up, with a mean of 1/ratio.

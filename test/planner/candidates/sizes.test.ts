@@ -18,11 +18,11 @@ needs:
   constraints: {repairContracts: [four-hour], architectures: [active-active, multi-site]}
 `;
 
-describe("as many nodes as outlive the loss of a zone", () => {
+describe("sizes that survive the loss of a zone", () => {
   test.each([
     ["abc", 9, 3],
     ["ab", 12, 2],
-  ])("work for six, zones %s: %i in all of them", (names, nodes, zones) => {
+  ])("a load for six nodes in zones %s needs %i nodes across all zones", (names, nodes, zones) => {
     const spread = candidates(ZONES(names)).filter((one) => one.nodes === nodes);
     expect(new Set(spread.map(({ architecture }) => architecture))).toEqual(new Set(["active-active", "multi-site"]));
     const places = spread.map(({ scenario }) => scenario.spec.sites?.length ?? 0);
@@ -30,7 +30,7 @@ describe("as many nodes as outlive the loss of a zone", () => {
   });
 });
 
-test("either of two unlike sites may be the one that serves; of two that are alike it makes no difference", () => {
+test("either of two unequal sites may be the primary, and equivalent sites give one candidate", () => {
   const first = (life: string) =>
     candidates(`
 nodes: 2
@@ -41,13 +41,13 @@ needs: {services: [{kind: stateful}], constraints: {architectures: [hot-standby]
   expect(new Set(first("2y")).size).toBe(1);
 });
 
-describe("nodes that wait for a crew", () => {
-  test("with a crew for each they are down by themselves", () => {
+describe("the machine-repairman model", () => {
+  test("with a crew per node, nodes are down independently", () => {
     const ratio = 0.05;
     expect(tooFewRepaired(7, 4, ratio, 7)).toBeCloseTo(tooFewUp(7, 4, ratio / (1 + ratio)), 14);
   });
 
-  test("two nodes and one crew: the chain 2ρ², 2ρ, 1", () => {
+  test("two nodes and one crew have state weights 2ρ², 2ρ, 1", () => {
     const ratio = 0.25;
     const all = 1 + 2 * ratio + 2 * ratio ** 2;
     expect(tooFewRepaired(2, 1, ratio, 1)).toBeCloseTo((2 * ratio ** 2) / all, 14);

@@ -4,7 +4,7 @@ import { plan } from "../../../src/planner/plan.js";
 import { readQuestion } from "../../../src/planner/question.js";
 import { catalogue } from "../../scenario/catalogue.js";
 
-/** Nodes that are down a fifth of the time, each by itself. */
+/** Nodes that are independently down a fifth of the time. */
 const OFTEN = `node: {failures: {hardware: {life: 80h, repair: {exponential: 20h}}}}
 crews: unlimited
 detection: immediate
@@ -26,20 +26,21 @@ function mostNodes(architecture: string, availability: string): number {
   return Math.max(...of.map(({ scenario }) => scenario.spec.nodes));
 }
 
-describe("how many nodes a plan considers", () => {
+describe("the largest size that a plan considers", () => {
   it.each([
-    // 0.2⁶ = 0.000064; one more than that.
+    // 0.2⁶ = 0.000064, plus one more node.
     ["active-passive", "99.99%", 7],
     ["active-passive", "99%", 4],
-    // More than half of 9 are up 98.0 % of the time, of 11 98.8 %, of 13 99.3 %; an even number bears no more losses.
+    // A majority is up 98.0% of the time with 9 nodes, 98.8% with 11 and 99.3% with 13. An even number tolerates no
+    // more failures.
     ["quorum", "99%", 15],
-    // More than half of three are up 89.6 % of the time.
+    // A majority of three is up 89.6% of the time.
     ["quorum", "80%", 5],
-  ])("%s at %s: as many as arithmetic takes, and one step more", (architecture, availability, nodes) =>
+  ])("%s at %s: the size that the formula requires, plus one step", (architecture, availability, nodes) =>
     expect(mostNodes(architecture, availability)).toBe(nodes),
   );
 
-  it("is told where nothing was found", () => {
+  it("is reported if nothing is feasible", () => {
     const found = plan(question(`architecture: active-passive\n${OFTEN}needs: {budget: $1/y}\n`, "99%"));
     if ("problems" in found) throw new Error(JSON.stringify(found.problems));
     expect(found.recommendation).toBeNull();

@@ -25,7 +25,7 @@ describe("on preset failure data", () => {
     expect(findAdvice(`prices: ${prices}\nstate: stateless\nneeds: ${needs}`)).toBeNull();
   });
 
-  it("99.99% takes two zones and practices, and the text, the JSON and the report say so", () => {
+  it("99.99% requires two zones and practices, and the text, JSON and report say so", () => {
     const planned = plan(askFor("objectives: {availability: 99.99%}, downtimeCost: $100/min"));
     const { candidate, scenario: written } = planned.recommendation!;
     expect(candidate).toMatchObject({ nodes: 2, settings: "in 2 zones" });
@@ -39,7 +39,9 @@ describe("on preset failure data", () => {
     expect(brief(planned).trimEnd().split("\n").length).toBeLessThanOrEqual(25);
   });
 
-  it("99.999% is out of reach, and the availability that the plan offers instead can be had", { tags: "deep" }, () => {
+  it("99.999% is unattainable, and the availability that the plan suggests instead is feasible", {
+    tags: "deep",
+  }, () => {
     const { recommendation, obstacle } = plan(askFor("objectives: {availability: 99.999%}"));
     expect(recommendation).toBeNull();
     expect(obstacle!.text).toMatch(/at best the environment alone takes .*region \d+%/);
@@ -63,19 +65,19 @@ describe("the environment is left out", () => {
     expect(planned.measures).toBeUndefined();
   });
 
-  it("unless the question names it", () => {
+  it("unless the request names it", () => {
     const advice = findAdvice(askFor("objectives: {availability: 99%}", `${own}\nenvironment: server-room`, "single"))!;
     expect(advice.downtimePerYear.mean).toBeGreaterThan(20 * 3600);
   });
 });
 
 describe("practices", () => {
-  /** 12 bad releases a year, of 30 minutes until they are noticed and 30 to roll back; nothing else from outside. */
+  /** 12 bad releases a year, each taking 30 minutes to notice and 30 to roll back; no other external outages. */
   const RELEASES = "environment: none\nchanges: {deploys: 20/month, failureRate: 5%, rollback: 30min}";
   const askAt = (price: string, more = ""): string => askFor(`downtimeCost: ${price}${more}`, RELEASES, "single");
 
-  it("are adopted in the combination of least total cost", () => {
-    // A canary stops 80%; a rollback takes 5 minutes; on call, 5 minutes pass until somebody notices.
+  it("are adopted in the combination with the lowest total cost", () => {
+    // A canary stops 80%; a fast rollback takes 5 minutes; on-call staff notice within 5 minutes.
     const totals = [0, 1, 2, 3, 4, 5, 6, 7].map((bits) => {
       const [canary, rollback, onCall] = [1, 2, 4].map((bit) => (bits & bit) > 0);
       const minutes = 12 * (canary ? 0.2 : 1) * ((onCall ? 5 : 30) + (rollback ? 5 : 30));
@@ -88,7 +90,7 @@ describe("practices", () => {
     }
   });
 
-  it("change where the plan says that they do, and stay within a budget", () => {
+  it("change at the reported break-even points, and stay within a budget", () => {
     const planned = plan(askAt("$20/min"));
     const flips = planned.recommendation!.wouldChangeIf.filter(({ input }) => input === "downtimeCost");
     expect(flips.map(({ direction }) => direction)).toEqual(["above", "below"]);
@@ -103,14 +105,14 @@ describe("practices", () => {
     expect(advice.practices).toEqual(["overload-protection", "dependency-fallbacks"]);
   });
 
-  it("are weighed against another node in a sentence", () => {
+  it("are compared with another node in one sentence", () => {
     const { measures } = plan(askFor("downtimeCost: $100/min", RELEASES));
     expect(measures!.conclusion).toMatch(/^A canary buys more than a second node/);
   });
 });
 
 describe("a run of the scenario that a plan writes", () => {
-  it("has its downtime, its growing cost of outages and its SLA credits", { tags: "deep" }, () => {
+  it("reproduces its downtime, its escalating outage cost and its SLA credits", { tags: "deep" }, () => {
     const costs =
       "downtimeCost: {flat: $20/min, after: {1h: $60/min}}, slaCredit: {fee: $20k/month, below: {99.99%: 10%, 99.9%: 25%}}";
     const advice = findAdvice(askFor(costs, "", "single"))!;
@@ -120,7 +122,7 @@ describe("a run of the scenario that a plan writes", () => {
     expect(advice.badYear!.total!.high).toBeGreaterThan(cost.total95!.low);
   });
 
-  it("has its downtime where the environment is calibrated to the team's own record", () => {
+  it("reproduces its downtime if the environment is calibrated to the team's own record", () => {
     const advice = findAdvice(
       askFor("downtimeCost: $50/min", "environment: cloud\ncalibration: {outageRate: 3, outageDuration: 2}", "single"),
     )!;
@@ -137,7 +139,7 @@ describe("a run of the scenario that a plan writes", () => {
 });
 
 describe("an RTO or RPO without a class", () => {
-  it("lists what it does not cover, at the price that a plan for that class finds", { tags: "deep" }, () => {
+  it("lists what it does not cover, at the cost that a plan for that class finds", { tags: "deep" }, () => {
     const ask = (rto: string): string =>
       askFor(`objectives: {rto: ${rto}}`, "environment: datacenter", "active-active").replace(
         "prices: cloud",
@@ -154,7 +156,7 @@ describe("an RTO or RPO without a class", () => {
     expect(JSON.stringify(planReport(planned))).toContain(zone!.text);
   });
 
-  it("prices corruption by the backup that keeps the RPO", () => {
+  it("prices corruption by the backup that meets the RPO", () => {
     const ask = (rpo: string): string =>
       `environment: none\nneeds: {objectives: {rpo: ${rpo}}, constraints: {architectures: [active-passive], maxNodes: 2, repairContracts: [four-hour]}}`;
     const planned = plan(ask("1h"));

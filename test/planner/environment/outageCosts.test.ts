@@ -46,7 +46,7 @@ describe("the cost of outages that grows with their duration", () => {
 });
 
 describe("SLA credits", () => {
-  /** The whole fee of $1 a year is refunded for a month with more than so many seconds of downtime. */
+  /** The whole fee of $1 a year is refunded for a month with more than `down` seconds of downtime. */
   const sla = (down: number) => ({
     fee: { currency: "USD", perSecond: 1 / YEAR },
     period: YEAR / 12,

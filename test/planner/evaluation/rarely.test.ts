@@ -5,7 +5,7 @@ import { newGauge } from "../../../src/planner/evaluation/measure.js";
 import { readQuestion } from "../../../src/planner/question.js";
 import { catalogue } from "../../scenario/catalogue.js";
 
-/** Every law is without memory, so that the chain, too large for a plan, is the truth. */
+/** Every distribution is exponential, so the Markov chain, though too large for a plan, gives the true value. */
 const POOL = `state: stateless
 node:
   failures:
@@ -17,7 +17,7 @@ manualRecovery: {exponential: 1h}
 crews: 2
 needs: {services: [{demand: 4000/s, capacityPerNode: 1500/s}], constraints: {architectures: [active-active], maxNodes: 4}}`;
 
-test("outages too rare for a few thousand years are drawn more often, and their long ones are not missed", () => {
+test("outages too rare for a few thousand simulated years use rare-event simulation, which does not miss the long ones", () => {
   const asked = readQuestion({ text: POOL, fileName: "x.yaml", catalogue, overrides: { environment: "none" } });
   if ("problems" in asked) throw new Error(asked.problems[0]?.message);
   const four = candidatesFor(asked).candidates.find(({ nodes }) => nodes === 4)!;

@@ -3,13 +3,13 @@ import { plan } from "../../../src/planner/plan.js";
 import { catalogue } from "../../scenario/catalogue.js";
 import { planOf } from "../ask.js";
 
-/** Own repairs, and one way to fail: every candidate is solved in no time. */
+/** Own repair times and one failure mode, so that every candidate is quick to solve. */
 const SMALL =
   "state: stateless\nrepair: {exponential: 8h}\ncrews: 1\nnode: {failures: {hardware: {life: {exponential: 1y}}}}\n";
 const asked = (service: string, more = "") => planOf(`${SMALL}needs: {services: [{${service}}]${more}}`);
 
-describe("how busy nodes are", () => {
-  test("a standby takes over all of it, a spare one of five, and a pool shares what a lost node did", {
+describe("utilization at peak load", () => {
+  test("after a node loss, a standby takes the whole load, a shared spare one service's, and a pool redistributes it", {
     tags: "deep",
   }, () => {
     const one = "demand: 900/s, capacityPerNode: 1000/s";
@@ -22,7 +22,7 @@ describe("how busy nodes are", () => {
     expect(busy("active-passive/2")).toEqual([0.9, 0.9]);
     expect(busy("active-active/3")).toEqual([0.3, 0.45]);
     expect(busy("quorum/3")).toEqual([0.9, 0.9]);
-    // Of two members one alone has no majority.
+    // One of two members has no majority.
     const pair = asked(one, ", constraints: {architectures: [quorum], maxNodes: 2}");
     expect(busy("quorum/2", pair.candidates)).toEqual([0.9, undefined]);
 
@@ -33,7 +33,7 @@ describe("how busy nodes are", () => {
     });
   });
 
-  test("a pool that one loss overloads has a queue that only grows", () => {
+  test("a pool that is overloaded by one loss has an unstable queue", () => {
     const { candidates } = asked("demand: 4000/s, capacityPerNode: 1500/s");
     expect(candidates.find(({ nodes }) => nodes === 3)?.underLoad?.oneLost).toEqual({
       utilisation: 4000 / 3000,
@@ -41,26 +41,26 @@ describe("how busy nodes are", () => {
     });
   });
 
-  test("of a demand that grows it is told for the end of the horizon; without a demand not at all", () => {
+  test("is reported for the end of the horizon if demand grows, and not at all without a demand", () => {
     const grown = asked("demand: 500/s, capacityPerNode: 1000/s, growth: 50%", ", horizon: 1y");
     expect(grown.candidates[0]?.underLoad?.utilisation).toBeCloseTo(0.75, 9);
     expect(planOf(`${SMALL}needs: {}`).candidates[0]?.underLoad).toBeNull();
   });
 });
 
-describe("a latency that is asked for", () => {
-  test("takes as many nodes as it needs, however many more than the demand: all fewer are too slow", () => {
+describe("a p99 latency target", () => {
+  test("adds as many nodes beyond the demand as the latency requires", () => {
     const { recommendation, options, candidates } = asked(
       "demand: 9000/s, capacityPerNode: 1000/s, latencyP99: 4.65ms",
     );
-    // Nine carry the demand. M/M/13 answers within 4.6563 ms, M/M/14 within 4.6272 ms.
+    // Nine nodes carry the demand. The p99 is 4.6563 ms for M/M/13 and 4.6272 ms for M/M/14.
     expect(recommendation?.candidate.nodes).toBe(14);
     expect(options[0]?.underLoad?.latencyP99).toBeCloseTo(0.0046272, 7);
     expect(candidates[0]?.why[0]).toMatch(/requests wait ever longer at 100 %/);
   });
 
-  test("that no queue could keep is the obstacle, and what is said to be enough is enough", { tags: "deep" }, () => {
-    // One request alone takes longer than ln(100) ms in one of a hundred cases.
+  test("is the obstacle if no size can meet it, and the suggested target is feasible", { tags: "deep" }, () => {
+    // Even without queueing, one request in a hundred takes longer than ln(100) ms.
     const service = "demand: 900/s, capacityPerNode: 1000/s, latencyP99:";
     const found = asked(`${service} 4.6ms`);
     expect(found.obstacle?.relaxations.map(({ objective }) => objective)).toEqual(["latencyP99"]);
@@ -68,7 +68,7 @@ describe("a latency that is asked for", () => {
     expect(asked(`${service} ${way!.value}s`).recommendation).not.toBeNull();
   });
 
-  test("needs a demand beside it", () => {
+  test("requires a demand", () => {
     const found = plan({ text: "needs:\n  services:\n    - {latencyP99: 20ms}", fileName: "x.yaml", catalogue });
     expect(found).toMatchObject({ problems: [{ line: 3, path: "needs.services[0].latencyP99" }] });
   });

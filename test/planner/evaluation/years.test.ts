@@ -21,7 +21,7 @@ const SINGLE = candidateOf(
   "single/1",
 );
 
-/** Away for ten hours, once a year on average, at $60 an hour: how often in a year is Poisson with the mean 1. */
+/** Ten-hour outages at $60 an hour. Their number per year is Poisson with mean 1. */
 const TEN_HOURS = (count: number) =>
   candidateOf(
     `state: stateless
@@ -35,12 +35,13 @@ needs: {services: [{kind: stateless, count: ${count}}], downtimeCost: $60/h, con
     count === 1 ? "single/1" : `${count}x-single/1`,
   );
 
-describe("a bad year, of which one in twenty is worse", () => {
-  // Of Poisson numbers with the mean 1, 92.0 % are at most 2 and 98.1 % at most 3; with the mean 5, 93.2 % at most 8 and 96.8 % at most 9.
+describe("the 95th-percentile year", () => {
+  // A Poisson count with mean 1 is at most 2 with probability 92.0% and at most 3 with 98.1%. With mean 5, it is at
+  // most 8 with 93.2% and at most 9 with 96.8%.
   test.each([
     [1, 3],
     [5, 9],
-  ])("%d servers are away %d times in it, which is averaged over them", (count, times) => {
+  ])("%d servers have %d outages in it, averaged over the servers", (count, times) => {
     const { down, cost, years } = newGauge().badYear(TEN_HOURS(count), 1)!;
     expect(years).toBe(3000);
     expect(down.mean! / 3600).toBeCloseTo((10 * times) / count, 1);
@@ -49,7 +50,7 @@ describe("a bad year, of which one in twenty is worse", () => {
     expect(down.high).toBeGreaterThanOrEqual(down.mean!);
   });
 
-  test("is that of an ordinary run", () => {
+  test("matches that of an ordinary run", () => {
     const candidate = TEN_HOURS(1);
     const ask = { ...DEFAULT_ASK, method: "crude" as const, replications: 30, level: 0.99, mttfEvents: 0 };
     const { yearlyDowntime, cost } = answer(candidate.scenario, candidate.design, ask);
@@ -61,19 +62,19 @@ describe("a bad year, of which one in twenty is worse", () => {
 
 const IN_YEARS = { years: 0.9 };
 
-describe("years of a candidate", () => {
-  test("keep a recovery time as often as an ordinary run that was asked for it", () => {
+describe("a candidate's simulated years", () => {
+  test("give the same RTO compliance as an ordinary run", () => {
     const gauge = newGauge();
     for (const rto of [20, 45, 90]) {
       const objectives = { ...PAIR.scenario.objectives, rto };
-      // 300 years of the first look: 30 replications of ten.
+      // The 300 years of the first stage are 30 replications of ten years.
       const ask = { ...DEFAULT_ASK, method: "crude" as const, replications: 30, level: 0.99, mttfEvents: 0 };
       const { rto: run } = answer({ ...PAIR.scenario, objectives }, PAIR.design, ask);
       expect(gauge.kept(PAIR, { seconds: rto }, 0, IN_YEARS)).toEqual(run?.yearWithout);
     }
   });
 
-  test("keep the time of each class of disruption as often as an ordinary run that was asked for them", () => {
+  test("give the same compliance per disruption class as an ordinary run", () => {
     const objectives = { ...PAIR.scenario.objectives, rto: { application: 9, node: 45 } };
     const ask = { ...DEFAULT_ASK, method: "crude" as const, replications: 30, level: 0.99, mttfEvents: 0 };
     const { rto: run } = answer({ ...PAIR.scenario, objectives }, PAIR.design, ask);
@@ -82,7 +83,7 @@ describe("years of a candidate", () => {
       run!.byClass!.application!.yearWithout,
     );
     expect(gauge.kept(PAIR, { of: "node", seconds: 45 }, 0, IN_YEARS)).toEqual(run!.byClass!.node!.yearWithout);
-    // By disruptions too, but for those within the bin that the time cuts.
+    // Compliance by disruptions matches too, except within the histogram bin that contains the RTO.
     for (const [of, seconds] of [
       ["application", 9],
       ["node", 45],
@@ -92,17 +93,17 @@ describe("years of a candidate", () => {
     }
   });
 
-  test("a server that fails one year in five: e^-0.2 of years are without, whatever is shorter than the repair", () => {
+  test("a server that fails every five years complies in e^-0.2 of years with any RTO shorter than its repair", () => {
     const gauge = newGauge();
     const kept = gauge.kept(SINGLE, { seconds: 1800 }, 2, IN_YEARS);
-    const exact = 0.818730753; // e^-0.2; that an hour of each life is spent in repair moves it by 1e-6
+    const exact = 0.818730753; // e^-0.2; the hour spent in repair per failure changes it by 1e-6
     expect(kept?.low).toBeLessThan(exact);
     expect(kept?.high).toBeGreaterThan(exact);
     expect((kept?.high ?? 1) - (kept?.low ?? 0)).toBeLessThan(0.03);
     expect(gauge.kept(SINGLE, { seconds: 1800 }, 4, IN_YEARS)).toBeNull();
   });
 
-  test("a longer time is never kept in fewer years, nor does the order of asking matter", { tags: "deep" }, () => {
+  test("compliance is monotone in the RTO and independent of the order of queries", { tags: "deep" }, () => {
     const times = [10, 20, 30, 45, 60, 90, 600];
     const upwards = newGauge();
     const downwards = newGauge();
@@ -113,8 +114,9 @@ describe("years of a candidate", () => {
     expect([...lows].sort((a, b) => a - b)).toEqual(lows);
   });
 
-  test("the downtime bounds the years with a violation from above", () => {
-    // An hour of repair and some minutes every five years: half an hour is exceeded in no more than 0.4 of the years and some.
+  test("downtime gives an upper bound on the years with a violation", () => {
+    // An hour of repair and a few minutes every five years: half an hour is exceeded in at most slightly over 0.4 of
+    // the years.
     const { unavailability } = newGauge().measure(SINGLE);
     const most = (unavailability.high * YEAR) / 1800;
     expect(most).toBeGreaterThan(0.4);

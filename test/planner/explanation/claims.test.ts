@@ -9,8 +9,8 @@ const at = (rto: string, nodes = 2) =>
   planOf(MINUTE.replace("maxNodes: 2", `maxNodes: ${nodes}`), { "objectives.rto": rto });
 const textOf = (plan: ReturnType<typeof planOf>) => planText(plan, { colour: false, width: 100 });
 
-describe("what is said of those that lost", () => {
-  test("faster repair of the cluster that is advised does what is asked as well", { tags: "deep" }, () => {
+describe("statements about the candidates that lost", () => {
+  test("the recommended cluster with faster repair is feasible too", { tags: "deep" }, () => {
     const plan = at("60s");
     expect(plan.recommendation?.candidate.id).toBe("active-passive/2/next-business-day");
     const faster = plan.candidates.find(({ id }) => id === "active-passive/2/four-hour");
@@ -18,11 +18,11 @@ describe("what is said of those that lost", () => {
     expect(textOf(plan)).not.toContain("nothing else considered");
   });
 
-  test("at every recovery time a loser is cleared, refused or said to be too close to tell, and the reasons agree", {
+  test("at every RTO each loser is feasible, infeasible or inconclusive, and the reasons agree", {
     tags: "deep",
   }, () => {
     const seen = new Set<string>();
-    // A third node costs more, so it gets a short look.
+    // A third node costs more, so it gets only a quick assessment.
     for (const [rto, nodes] of [
       ["56.5s", 2],
       ["60s", 2],
@@ -43,7 +43,7 @@ describe("what is said of those that lost", () => {
     expect([...seen].sort()).toEqual(["clear", "unclear"]);
   });
 
-  test("where nothing is sure the obstacle tells what is excluded from what is too close to tell", {
+  test("if nothing is known to be feasible, the obstacle separates excluded from inconclusive candidates", {
     tags: "deep",
   }, () => {
     const { obstacle, candidates } = at("56.5s");
@@ -55,7 +55,7 @@ describe("what is said of those that lost", () => {
   });
 });
 
-describe("shares of years", () => {
+describe("compliance percentages", () => {
   test.each([
     [0.998, 1, "more than 99 %"],
     [0.97, 1, "more than 97 %"],
@@ -67,7 +67,7 @@ describe("shares of years", () => {
     expect(percent({ mean: (low + high) / 2, low, high, level: 0.99 })).toBe(text);
   });
 
-  test("a plan never says 100 %, whatever compliance is asked", { tags: "deep" }, () => {
+  test("a plan never says 100%, whatever compliance is required", { tags: "deep" }, () => {
     const asked = planOf(MINUTE, { "objectives.rto": "48h", "objectives.compliance": "99.99%" });
     expect(textOf(asked)).not.toMatch(/\b100 %/);
     expect(textOf(asked)).toContain("99.99 % is asked");
@@ -75,7 +75,7 @@ describe("shares of years", () => {
   });
 });
 
-test("warnings come after the advice and before the figures, and name what the advised candidate is warned of", {
+test("the recommended candidate's warnings come after the headline and before the reasons", {
   tags: "deep",
 }, () => {
   const plan = planOf(MINUTE, { "objectives.rto": "20min", detection: "25min" });
@@ -87,7 +87,7 @@ test("warnings come after the advice and before the figures, and name what the a
   expect(lines.indexOf("Why")).toBeGreaterThan(1);
 });
 
-test("servers that are all needed are no high availability", () => {
+test("a cluster that needs all its servers is not called highly available", () => {
   const strategy = (perNode: number) =>
     planOf(`needs:
   services: [{kind: stateless, demand: 3000/s, capacityPerNode: ${perNode}/s}]

@@ -104,13 +104,15 @@ needs.constraints.maxNodes: 1
 needs.constraints.repairContracts: [next-business-day]
 `);
 
-/** Keys that say nothing of the cluster that is to be bought. */
+/** Keys that do not describe the cluster to buy. */
 const NO_INPUT = ["$schema", "title", "description", "seed", "warmup", "expect", "needs.today", "needs.thorough"];
 
 const withKey = (document, [key, ...inner]: string[], value) =>
   key === undefined ? value : { ...document, [key]: withKey(document?.[key], inner, value) };
 
-/** All that a plan chooses by, and the keys that it says change nothing; or why the question is refused. */
+/**
+ * Returns everything that a plan chooses by and the keys that it reports as ignored, or the problems of the request.
+ */
 function marketOf(document: unknown) {
   const read = readQuestion({ text: JSON.stringify(document), fileName: "x.yaml", catalogue });
   if ("problems" in read) return read;
@@ -132,7 +134,7 @@ it("every key of a scenario and of its needs has an extreme value here", async (
   expect(keys.filter((key) => !tried.some((one) => `${one}.`.startsWith(`${key}.`)))).toEqual([]);
 });
 
-it.each(Object.entries(EXTREME))("%s changes the plan, is refused, or is said not to", (key, value) => {
+it.each(Object.entries(EXTREME))("%s changes the plan, is rejected, or is reported as ignored", (key, value) => {
   const path = key.split(".");
   const found = marketOf(withKey(parse(QUESTION), path, value));
   if ("problems" in found) return;

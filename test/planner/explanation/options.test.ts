@@ -13,23 +13,23 @@ const PLAIN = { colour: false, width: 100 };
 
 const optionOf = ({ options }: PlanResult, kind: OptionKind) => options.find(({ is }) => is.includes(kind));
 
-/** A question about what there is, with other fields of the scenario before it. */
+/** Plans from a current setup, with `before` as additional scenario fields. */
 const having = (today: string, needs: string, before = "") => planOf(`${before}\nneeds: {today: {${today}}, ${needs}}`);
 
-/** One way to fail, so that every candidate is solved in no time. */
+/** One failure mode, so that every candidate is quick to solve. */
 const BRIEF = "state: stateless\nnode: {failures: {hardware: {life: {exponential: 10y}}}}";
 
 const MINUTE =
   "objectives: {rto: 60s}, constraints: {architectures: [backup-and-restore, active-passive], maxNodes: 3}";
 
-describe("the least change from what there is", () => {
-  test("is none where that does what is asked, though something else would cost less to buy", { tags: "deep" }, () => {
+describe("the smallest change from the current setup", () => {
+  test("is no change if the current setup is feasible, even if another is cheaper", { tags: "deep" }, () => {
     const found = having("architecture: active-passive, repairContract: four-hour", MINUTE);
     expect(found.recommendation?.candidate.id).toBe("active-passive/2/next-business-day");
     expect(optionOf(found, "leastChange")).toMatchObject({ is: ["leastChange", "today"], changes: [], feasible: true });
   });
 
-  test("names what a pair lacks that may lose touch: a vote, and nothing else", { tags: "deep" }, () => {
+  test("adds only a witness to a pair that can be partitioned", { tags: "deep" }, () => {
     const network =
       "node: {failures: {hardware: {life: {exponential: 3y}}}}\nnetwork: {racks: [{name: left, nodes: 1}, {name: right, nodes: 1}]}";
     const found = having(
@@ -42,7 +42,7 @@ describe("the least change from what there is", () => {
     expect(objectives.find(({ name }) => name === "rpo")?.verdict).toBe("missed");
   });
 
-  test("is another contract where repairs alone are too slow, and a node more where the demand has grown", {
+  test("is another contract if repairs are too slow, and one more node if demand has grown", {
     tags: "deep",
   }, () => {
     const slow = having(
@@ -63,7 +63,7 @@ describe("the least change from what there is", () => {
     expect(optionOf(grown, "leastChange")?.changes).toEqual(["one node more"]);
   });
 
-  test("a cluster larger than anything a plan would buy is kept, and not cut down", () => {
+  test("keeps a cluster that is larger than any the plan would buy", () => {
     const found = having(
       "architecture: active-active, nodes: 7, repairContract: next-business-day",
       "objectives: {availability: 99.9%}, constraints: {architectures: [active-active]}",
@@ -73,17 +73,17 @@ describe("the least change from what there is", () => {
   });
 });
 
-describe("the best for the budget", () => {
+describe("the best option for the budget", () => {
   const needs =
     "objectives: {rto: 48h}, constraints: {architectures: [backup-and-restore, active-passive], maxNodes: 2}";
   const withBudget = (budget: string, asked = needs) => planOf(`needs: {budget: ${budget}, ${asked}}`);
 
-  test("is the pair where there is money for one, and the advice itself where there is not", { tags: "deep" }, () => {
+  test("is the pair if it is affordable, and the recommendation otherwise", { tags: "deep" }, () => {
     expect(optionOf(withBudget("$15k/y"), "bestForBudget")?.architecture).toBe("active-passive");
     expect(optionOf(withBudget("$7k/y"), "bestForBudget")?.is).toEqual(["cheapest", "bestForBudget"]);
   });
 
-  test("where nothing does what is asked, the nearest one is told, and once the RTO gives as much as it says it is the advice", {
+  test("offers the nearest option if nothing is feasible, which becomes the recommendation under the suggested RTO", {
     tags: "deep",
   }, () => {
     const found = withBudget("$10k/y", MINUTE);
@@ -96,8 +96,8 @@ describe("the best for the budget", () => {
   });
 });
 
-describe("laws", () => {
-  test("saying what there is never changes the advice, and nothing that does what is asked and can be paid is surely less down than the best for the budget", {
+describe("properties", () => {
+  test("the current setup never changes the recommendation, and no feasible candidate has significantly less downtime than the best for the budget", {
     tags: "deep",
   }, () => {
     fc.assert(
@@ -106,7 +106,7 @@ describe("laws", () => {
         const [said, unsaid] = [planOf(text), planOf(textOf(asked, "  budget: $50k/y"))];
         expect(said.recommendation?.candidate).toEqual(unsaid.recommendation?.candidate);
         const best = optionOf(said, "bestForBudget");
-        // Five nines are the most that a model without a common cause can tell.
+        // A model without correlated failures cannot distinguish anything beyond five nines.
         for (const one of said.candidates.filter(({ feasible }) => feasible))
           expect(Math.max(1e-5, one.unavailability.high) * 1.01).toBeGreaterThanOrEqual(best?.unavailability.low ?? 0);
       }),
@@ -115,8 +115,8 @@ describe("laws", () => {
   });
 });
 
-describe("how options are told", () => {
-  test("in the ten seconds, and beside each other with every verdict in the details", { tags: "deep" }, () => {
+describe("presentation of options", () => {
+  test("shows them in the summary, and side by side with every verdict in the details", { tags: "deep" }, () => {
     const found = planOf(`needs: {today: {architecture: single}, budget: $25k/y, downtimeCost: $200/min, ${MINUTE}}`);
     const brief = briefPlan(found, PLAIN).trimEnd().split("\n");
     expect(brief.length).toBeLessThanOrEqual(MOST_LINES);
@@ -127,7 +127,7 @@ describe("how options are told", () => {
     );
   });
 
-  test("a flag names what there is as a plan does; what is wrong with it is said under the flag", async () => {
+  test("--today accepts a candidate id, and its problems are reported under the flag", async () => {
     const quick = ["--architectures", "single,active-passive", "--max-nodes", "2", "--state", "stateless"];
     const { stdout } = await hasim(["plan", "--today", "active-passive/2/four-hour", ...quick, "--json"]);
     expect(optionOf(JSON.parse(stdout), "today")?.id).toBe("active-passive/2/four-hour");
@@ -136,7 +136,7 @@ describe("how options are told", () => {
     expect(wrong.stderr).toMatch(/--today .*"active-passive"/);
   });
 
-  test("settings that nothing here has are a problem with those that there are", () => {
+  test("reports unknown settings along with the valid ones", () => {
     const text =
       "needs:\n  objectives: {rto: {region: 1h}}\n  today: {architecture: active-passive, settings: in 2 region}";
     const found = plan({ text, fileName: "x.yaml", catalogue });

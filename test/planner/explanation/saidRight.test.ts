@@ -10,15 +10,15 @@ const NEEDS = `needs:
   backup: {every: 12h, takes: 1h}
   constraints: {architectures: [backup-and-restore], repairContracts: [four-hour]}`;
 
-describe("what is told as assumed", () => {
-  test("is nothing that the needs say", { tags: "deep" }, () => {
+describe("the listed defaults", () => {
+  test("exclude what the needs specify", { tags: "deep" }, () => {
     const listed = planOf(NEEDS).assumptions.map(({ what }) => what);
     for (const said of ["horizon", "state", "objectives.compliance", "backup.every", "backup.takes", "backup.restore"])
       expect(listed).not.toContain(said);
     expect(listed).toContain("backup.declare");
   });
 
-  test("nor what a flag says: --years", () => {
+  test("exclude what a flag specifies: --years", () => {
     const by = (years: string | undefined) =>
       planOf(
         "needs: {constraints: {architectures: [single], repairContracts: [four-hour]}}",
@@ -29,10 +29,10 @@ describe("what is told as assumed", () => {
   });
 });
 
-describe("where no design fits", () => {
+describe("if no design fits", () => {
   const first = ({ obstacle }: ReturnType<typeof planOf>) => obstacle?.text;
 
-  test("the first sentence says what is in the way of the nearest one", () => {
+  test("the first sentence says what blocks the nearest design", () => {
     const load = { "service.demand": "4000/s", "service.capacityPerNode": "1500/s" };
     expect(first(planOf("needs: {}", load))).toMatch(/active-active .* nobody says .* \(--state stateless\)/);
     expect(first(planOf("needs: {}", { ...load, state: "stateful" }))).toMatch(
@@ -40,7 +40,7 @@ describe("where no design fits", () => {
     );
   });
 
-  test("and the constraint that would have to go", () => {
+  test("the obstacle names the constraint to drop", () => {
     const { obstacle } = planOf("needs: {constraints: {architectures: [n+1]}}");
     expect(obstacle?.text).toMatch(
       /^no design fits; n\+1 comes nearest, .* there is one; the nearest way out: another design/,
@@ -49,7 +49,7 @@ describe("where no design fits", () => {
   });
 });
 
-test("what a flag lacks is suggested as a flag, and what a file lacks as a field", async () => {
+test("suggests a missing value as a flag for flags, and as a field for files", async () => {
   const load = ["--demand", "4000/s", "--capacity-per-node", "1500/s", "--growth", "20%"];
   expect((await hasim(["plan", ...load])).stderr).toMatch(/^--growth .*\(such as --horizon 3y\)$/m);
   const text = "needs: {services: [{demand: 4000/s, capacityPerNode: 1500/s, growth: 20%}]}";

@@ -2,11 +2,11 @@ import { expect, it } from "vitest";
 import { planOf } from "../ask.js";
 
 const PAIR = "constraints: {architectures: [active-passive], maxNodes: 2, repairContracts: [four-hour]}";
-/** Of what fields the notes say that they do nothing. */
+/** Lists the fields that a plan's notes report as ignored. */
 const inVain = (text) =>
   planOf(text).notes.flatMap((note) => /^(\w+): (changes nothing|that of needs is taken)/.exec(note)?.[1] ?? []);
 
-it("a plan names what it makes nothing of", { tags: "deep" }, () => {
+it("a plan names the fields that it ignores", { tags: "deep" }, () => {
   const text = `
 nodes: 5
 horizon: 20y
@@ -17,6 +17,6 @@ needs: {objectives: {availability: 99.99%}, downtimeCost: $1/min, dataLossCost: 
   expect(inVain(`needs: {objectives: {availability: 99.99%}, backup: {every: 90d}, ${PAIR}}`)).toEqual(["backup"]);
 });
 
-it("and nothing of what counts", () => {
+it("a plan does not name fields that have an effect", () => {
   expect(inVain(`downtimeCost: $1/min\nneeds: {services: [{growth: 10%}], horizon: 3y, ${PAIR}}`)).toEqual([]);
 });

@@ -8,7 +8,10 @@ const SERVER = `
 repair: {exponential: 8h}
 node: {failures: {hardware: {life: {exponential: 200d}}}}`;
 
-/** Questions about other designs, some of which are solved, some simulated, as their chains are too large or their laws have memory. */
+/**
+ * Requests for other designs. Some are solved; others are simulated, because their chains are too large or their
+ * distributions are not exponential.
+ */
 const WORLDS = {
   "what copies and backups lose": `${SERVER}
 needs:
@@ -62,7 +65,7 @@ describe.each(Object.entries(WORLDS))("%s", (_name, text) => {
       { seed: 7, numRuns: 100 },
     );
 
-  test("dearer downtime never gets advice that is down longer", () => holds(dearerDowntime));
-  test("who asks for less never pays more", () => holds(easierTerms));
-  test("what is dearer, down longer and no better at anything is not the advice", () => holds(nothingBetter));
+  test("a higher downtime cost never raises the recommended downtime", () => holds(dearerDowntime));
+  test("looser requirements never raise the cost", () => holds(easierTerms));
+  test("a dominated candidate is never recommended", () => holds(nothingBetter));
 });

@@ -18,7 +18,7 @@ import { question, textOf } from "./smallQuestions.js";
 const chosen = ({ candidates, recommendation }: PlanResult): Judged | undefined =>
   candidates.find(({ id }) => id === recommendation?.candidate.id);
 
-/** From servers that are hardly ever up to such as nobody has, taken over badly or well. */
+/** Servers from very unreliable to unrealistically good, with low and high failover success rates. */
 const models = fc.constantFrom(
   ...[
     { life: 20, repair: 100, coverage: 50 },
@@ -30,7 +30,7 @@ const models = fc.constantFrom(
   ],
 );
 
-describe("whatever is asked", () => {
+describe("for any requirements", () => {
   const holds = (law: (asked: Asked, terms: Terms) => void) =>
     fc.assert(
       fc.property(models, variation, (model, how) => {
@@ -40,11 +40,11 @@ describe("whatever is asked", () => {
       { seed: 7, numRuns: 300 },
     );
 
-  test("dearer downtime never gets advice that is down longer", () => holds(dearerDowntime));
-  test("who asks for less never pays more", () => holds(easierTerms));
-  test("what is dearer, down longer and no better at anything is not the advice", () => holds(nothingBetter));
+  test("a higher downtime cost never raises the recommended downtime", () => holds(dearerDowntime));
+  test("looser requirements never raise the cost", () => holds(easierTerms));
+  test("a dominated candidate is never recommended", () => holds(nothingBetter));
 
-  test("a plan advises what these laws are about", () =>
+  test("a full plan recommends the candidate that these properties test", () =>
     fc.assert(
       fc.property(question, (asked) => {
         const text = textOf(asked);
@@ -56,7 +56,7 @@ describe("whatever is asked", () => {
     ));
 });
 
-describe("what makes no difference", () => {
+describe("the recommendation is invariant under", () => {
   const RACKS = (names: readonly string[]) => `
 sites:
 ${names.map((name, i) => `  - {name: ${name}, kind: rack, nodes: ${i === 0 ? 1 : 0}, life: {exponential: ${name.length}y}, repair: {exponential: 5h}}`).join("\n")}`;
@@ -67,18 +67,18 @@ ${names.map((name, i) => `  - {name: ${name}, kind: rack, nodes: ${i === 0 ? 1 :
     return [id?.split("/").slice(0, 2), total.toFixed(9), down.toFixed(12)];
   };
 
-  test("the names of places and their order", () => {
+  test("the names and order of failure domains", () => {
     const plain = costOf(textOf(asked, RACKS(["aa", "bbb", "cccc"])));
     expect(costOf(textOf(asked, RACKS(["xx", "yyy", "zzzz"])))).toEqual(plain);
     expect(costOf(textOf(asked, RACKS(["cccc", "aa", "bbb"])))).toEqual(plain);
   });
 
-  test("the label of the currency", () => {
+  test("the currency label", () => {
     const euros = `${textOf(asked)}prices: {like: own-hardware, exchange: €1}`.replace("$500", "€500");
     expect(costOf(euros)).toEqual(costOf(textOf(asked)));
   });
 
-  test("a candidate that is dearer and worse", () => {
+  test("adding a dominated candidate", () => {
     const more = textOf(asked).replace("[single, active-passive]", "[single, active-passive, quorum]");
     expect(costOf(more)).toEqual(costOf(textOf(asked)));
   });

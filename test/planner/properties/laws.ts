@@ -11,11 +11,11 @@ import { readQuestion } from "../../../src/planner/question.js";
 import { catalogue } from "../../scenario/catalogue.js";
 
 /*
- * What holds of the advice whatever is asked. Each candidate is measured once, and then held to the terms of many questions, as a plan
- * does when it looks for what would change its advice.
+ * Properties of the recommendation that hold for any requirements. Each candidate is measured once and then assessed
+ * against many requirements, as in a plan's search for break-even points.
  */
 
-/** What can be bought for a text, and what that asks. */
+/** The candidates and requirements of a request. */
 export interface Asked {
   readonly market: Market;
   readonly terms: Terms;
@@ -37,14 +37,17 @@ function newMarket(text: string): Asked {
 
 const real = (min: number, max: number) => fc.double({ min, max, noNaN: true });
 
-/** What else could be asked of the same candidates: another price of downtime and another budget, objectives given up, harder or easier. */
+/**
+ * Other requirements for the same candidates: another downtime cost and budget, and objectives that are dropped,
+ * tightened or loosened.
+ */
 export const variation = fc.record({
   perHour: fc.oneof(fc.constant(0), real(0, 20_000)),
   nines: fc.option(real(0.5, 6)),
   compliance: fc.constantFrom(0.5, 0.9, 0.99),
-  /** Times the cheapest purchase. */
+  /** A multiple of the cheapest candidate's cost. */
   budget: fc.option(real(1, 8)),
-  /** Of each time that is asked: ten to the power of it as long. */
+  /** For each time target, the power of ten by which it is scaled. */
   longer: fc.array(real(-3, 3), { minLength: 8, maxLength: 8 }),
   given: fc.record({ rto: fc.boolean(), rpo: fc.boolean() }),
 });
@@ -69,7 +72,7 @@ export function varied(
   };
 }
 
-/** The terms with the time of this number, of all that they ask, so many times as long. */
+/** Returns the requirements with the time target at index `number` multiplied by `by`. */
 function easedTime(terms: Terms, number: number, by: number): Terms {
   const times = (["rto", "rpo"] as const).flatMap((objective) =>
     timesIn(terms.objectives[objective]).map((time) => ({ objective, time })),
@@ -81,7 +84,7 @@ function easedTime(terms: Terms, number: number, by: number): Terms {
   return asking(terms, objective, longer);
 }
 
-/** Each of the terms eased, or given up, the others held. */
+/** Lists the requirements with one of them loosened or dropped at a time. */
 function easierThan(terms: Terms): Terms[] {
   const { objectives } = terms;
   const { availability, compliance, budget, latency } = objectives;
@@ -95,10 +98,10 @@ function easierThan(terms: Terms): Terms[] {
   ];
 }
 
-/** Of sums of money that are equal but for the last digits none is dearer. */
+/** Tolerance for costs that differ only by rounding. */
 const ROUNDED = 1 + 1e-12;
 
-/** What is advised, with the figures that the laws are about. */
+/** Returns the recommended candidate's id, total cost and unavailability. */
 export function advised(market: Market, terms: Terms) {
   const found = cheapest(market, terms, "thorough");
   if (!found) return { id: null, total: Number.POSITIVE_INFINITY, down: 1 };
@@ -107,7 +110,7 @@ export function advised(market: Market, terms: Terms) {
   return { id: candidate.id, total, down: cautious(measured.unavailability) };
 }
 
-/** Dearer downtime never gets advice that is down longer, nor none. */
+/** Asserts that a higher downtime cost neither raises the recommended downtime nor changes feasibility. */
 export function dearerDowntime({ market }: Asked, terms: Terms): void {
   const dearer = { ...terms, downtimeCost: 2 * terms.downtimeCost + 0.001 };
   const [now, then] = [advised(market, terms), advised(market, dearer)];
@@ -115,14 +118,14 @@ export function dearerDowntime({ market }: Asked, terms: Terms): void {
   expect(then.id === null).toBe(now.id === null);
 }
 
-/** Who asks for less never pays more. */
+/** Asserts that looser requirements never raise the total cost. */
 export function easierTerms({ market }: Asked, terms: Terms): void {
   const now = advised(market, terms);
   for (const easier of easierThan(terms))
     expect(advised(market, easier).total).toBeLessThanOrEqual(now.total * ROUNDED);
 }
 
-/** Nothing that does what is asked is as good as the advice at everything, and better at something. */
+/** Asserts that no feasible candidate Pareto-dominates the recommendation. */
 export function nothingBetter({ market, terms: { objectives } }: Asked, terms: Terms): void {
   const own = cheapest(market, terms, "thorough")?.candidate;
   if (!own) return;

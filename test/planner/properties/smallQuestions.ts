@@ -1,6 +1,6 @@
 import fc from "fast-check";
 
-/** Questions whose few candidates are solved in no time: how often a server fails, how long its repair takes, who takes over how well. */
+/** Generates requests whose few candidates are quick to solve, varying MTBF, repair time and failover success rate. */
 export const question = fc.record({
   life: fc.integer({ min: 20, max: 2000 }),
   repair: fc.integer({ min: 1, max: 100 }),
@@ -10,7 +10,7 @@ export const question = fc.record({
 });
 export type Question = typeof question extends fc.Arbitrary<infer Q> ? Q : never;
 
-/** The question as a scenario. */
+/** Formats a small request as a scenario. */
 export const textOf = ({ life, repair, coverage, perHour, nines }: Question, more = "") => `state: stateless
 repair: {exponential: ${repair}h}
 crews: 1

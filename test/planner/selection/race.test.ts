@@ -14,7 +14,7 @@ function streamOf(seed: number): Stream {
   return stream;
 }
 
-test("an interval that may be looked at after each value is wrong at any time as seldom as it says", () => {
+test("a confidence sequence keeps its error rate when checked after every value", () => {
   const PATHS = 400;
   let wrong = 0;
   for (let path = 0; path < PATHS; path++) {
@@ -26,12 +26,12 @@ test("an interval that may be looked at after each value is wrong at any time as
     });
     if (misses.includes(true)) wrong++;
   }
-  // Of 400 with a probability of 0.1 there are 61 once in a thousand times.
+  // With 400 paths and a probability of 0.1, 61 errors occur once in a thousand times.
   expect(wrong).toBeLessThan(61);
   expect(wrong).toBeGreaterThan(0);
 });
 
-/** Costs of 100 + i on average, exponential noise, and from `keeps` on the limit is kept. */
+/** Contenders with a mean cost of 100 + i and exponential noise, which meet the limit from index `firstFeasible` on. */
 function contenders(trial: number, count: number, keeps: number): Contender[] {
   return Array.from({ length: count }, (_, i) => {
     const stream = streamOf(1000 * trial + i);
@@ -46,15 +46,16 @@ function contenders(trial: number, count: number, keeps: number): Contender[] {
 describe("a race", () => {
   const ask = { alpha: 0.05, zones: [0.02, 0.01], most: 200_000 };
 
-  test("finds the cheapest that keeps its limit, within the zone, as often as it promises", () => {
+  test("finds the cheapest feasible contender, within the indifference zone, as often as promised", () => {
     const TRIALS = 60;
     const won = Array.from({ length: TRIALS }, (_, trial) => race(contenders(trial, 20, 3), ask).left[0]!);
-    // Number 3 is the best, 4 and 5 are within the zone; 50 of 60 would be met once in a thousand times if it were right in 95 %.
+    // Number 3 is the best, and 4 and 5 are within the zone. At a success rate of 95%, only 50 of 60 would occur once
+    // in a thousand times.
     expect(won.filter((one) => one >= 3 && one <= 5).length).toBeGreaterThan(50);
     expect(won.filter((one) => one < 3)).toEqual([]);
   });
 
-  test("takes at most a tenth of what equal allocation takes for the same decision", () => {
+  test("needs at most a tenth of the replications of equal allocation for the same decision", () => {
     const fair = contenders(1, 150, 0);
     const raced = race(fair, ask);
     const equal = race(contenders(1, 150, 0), { ...ask, most: Number.POSITIVE_INFINITY }, toAll);
@@ -63,7 +64,7 @@ describe("a race", () => {
     expect(raced.each.reduce((sum, own) => sum + own, 0)).toBe(raced.draws);
   });
 
-  test("does not start who costs more than the best before anything has failed", () => {
+  test("never simulates a contender whose lower bound exceeds the best cost", () => {
     const dear = { floor: 1000, unseen: [1], draw: () => expect.fail("was drawn") };
     const cheap = Array.from({ length: 10 }, (_, i) => ({ floor: i, unseen: [0], draw: () => [i] }));
     expect(race([dear, ...cheap], { alpha: 0.05, zones: [0.1], most: 1000 })).toMatchObject({
@@ -72,7 +73,7 @@ describe("a race", () => {
     });
   });
 
-  test("says when nobody keeps the limit, and when two are the same", () => {
+  test("reports when none is feasible, and when two are tied", () => {
     expect(race(contenders(1, 5, 5), ask)).toMatchObject({ ending: "none", left: [] });
     const same = () => ({ floor: 0, unseen: [0], draw: () => [5] });
     expect(race([same(), same()], { alpha: 0.05, zones: [0.1], most: 1000 })).toMatchObject({
@@ -81,7 +82,7 @@ describe("a race", () => {
     });
   });
 
-  test("is over when there is no more time, and leaves who was not excluded", () => {
+  test("stops when its budget is spent, and returns the survivors", () => {
     const { ending, left, draws } = race(contenders(1, 30, 0), { ...ask, zones: [1e-9, 1e-9], most: 1000 });
     expect(ending).toBe("spent");
     expect(left).toContain(0);
@@ -89,7 +90,7 @@ describe("a race", () => {
   });
 });
 
-test("a plan of many candidates says how sure it is, and that its figures come from fresh seeds", {
+test("a plan with many candidates states its confidence, and that its metrics come from fresh seeds", {
   tags: "deep",
 }, () => {
   const racks = [1, 2, 3, 4, 5, 6, 7, 8].map(

@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import type { Flip } from "../../../src/results/plan.js";
 import { chooseCandidate, type PlanChoice, planOf } from "../ask.js";
 
-// Few candidates, some with a life of their own: what is asked again and again should be small.
+// Requests with few candidates, since each is planned many times. Some specify their own failure rate.
 const questions: Readonly<Record<string, string>> = {
   "a minute, and downtime has a price":
     "needs: {objectives: {rto: 60s}, downtimeCost: $200/min, constraints: {repairContracts: [next-business-day, four-hour], architectures: [backup-and-restore, active-passive], maxNodes: 2}}",
@@ -14,7 +14,7 @@ const questions: Readonly<Record<string, string>> = {
     "coverage: 99.5%\nrepair: {exponential: 8h}\ncrews: 1\nnode: {failures: {hardware: {life: 1y}}}\nneeds: {services: [{count: 5}], objectives: {rto: 2min}, constraints: {architectures: [backup-and-restore, n+1], maxNodes: 6}}",
 };
 
-/** What is advised when the input of a flip is `value`, all else as it was. */
+/** Plans again with the input of a break-even point set to `value`. */
 function replanned(text: string, { input }: Flip, value: number): PlanChoice {
   const overrides: Record<string, string> =
     input === "rto" ? { "objectives.rto": `${value.toFixed(6)}s` } : { downtimeCost: `$${value.toFixed(9)}/s` };
@@ -27,12 +27,12 @@ describe.each(Object.entries(questions))("%s", (_, text) => {
   const plan = planOf(text);
   const flips = plan.recommendation?.wouldChangeIf ?? [];
 
-  test("something would change the advice, a shorter recovery time among it", () => {
+  test("has break-even points, including a shorter RTO", () => {
     expect(flips.map(({ input, direction }) => `${input} ${direction}`)).toContain("rto below");
   });
 
   test.each(flips)(
-    "$input $direction $value: asked again on both sides, the advice is as said",
+    "$input $direction $value: replanning on both sides gives the reported recommendations",
 
     (flip) => {
       const { value, surelyAt, direction, to } = flip;
@@ -40,7 +40,7 @@ describe.each(Object.entries(questions))("%s", (_, text) => {
       const [inside, beyond] = direction === "below" ? [1, 1 / 1.01] : [1 / 1.01, 1.01];
       expect(idOf(replanned(text, flip, value * inside))).toBe(idOf(plan));
       expect(idOf(replanned(text, flip, surelyAt))).toBe(to);
-      // The text says so when the two are further apart than "about" allows.
+      // The text says so if the two are further apart than "about" allows.
       const further = direction === "below" ? value / surelyAt : surelyAt / value;
       expect(flip.text.includes("too close to tell")).toBe(further > 1.03);
       if (further <= 1.03) expect(idOf(replanned(text, flip, value * beyond))).toBe(to);
@@ -48,7 +48,7 @@ describe.each(Object.entries(questions))("%s", (_, text) => {
   );
 });
 
-test("a low price is told to a hundredth, in the time in which it was asked", () => {
+test("prints a low price to within 1%, in the period that the request used", () => {
   const plan = planOf(
     "repair: {exponential: 48h}\ncrews: 1\nnode: {failures: {hardware: {life: 10d}}}\nneeds: {downtimeCost: $2000/h, constraints: {architectures: [single, active-passive], maxNodes: 2}}",
   );
@@ -60,7 +60,7 @@ test("a low price is told to a hundredth, in the time in which it was asked", ()
   expect(said / (flip?.value ?? 0)).toBeLessThan(1.01);
 });
 
-test("the nearest way out works, and a little less of it does not", () => {
+test("the nearest relaxation is feasible, and a slightly smaller one is not", () => {
   const text = `${questions["a minute, and downtime has a price"]}`;
   const at = (rto: string) => chooseCandidate(text, { "objectives.rto": rto });
   const [way] = planOf(text, { "objectives.rto": "20s" }).obstacle?.relaxations ?? [];
@@ -73,9 +73,10 @@ test.each([
   ["100000h", true],
   ["100000000h", false],
 ])(
-  "a price at which an hour costs more than the servers in a thousand years is no threshold: lives of %s",
+  "reports no break-even point at which an hour costs more than a thousand years of servers: MTBF %s",
   (life, isNamed) => {
-    // The second server costs $8360 a year more and saves an hour in each life: $95,000 an hour, or a thousand times as much.
+    // The second server costs $8360 a year more and saves an hour per failure: $95,000 an hour, or a thousand times as
+    // much.
     const { recommendation } = planOf(`state: stateless
 node: {failures: {hardware: {life: {exponential: ${life}}}}}
 detection: immediate

@@ -5,7 +5,7 @@ import type { Flip } from "../../../src/results/plan.js";
 import { chooseCandidate, freshPlanOf } from "../ask.js";
 import { type Question, question, textOf } from "../properties/smallQuestions.js";
 
-/** What is advised when repairs, or lives, are so many times as long as at the flip. */
+/** Returns the recommendation with the repair time or MTBF at `factor` times the break-even value. */
 function advisedAt(asked: Question, { input, value }: Flip, factor: number): string | null {
   const length = `{exponential: ${(value! * factor).toFixed(3)}s}`;
   const text = textOf(asked);
@@ -16,7 +16,7 @@ function advisedAt(asked: Question, { input, value }: Flip, factor: number): str
   return chooseCandidate(changed).recommendation?.candidate.id ?? null;
 }
 
-test("each point at which the advice flips is one: asked again 5 % to either side, it does", () => {
+test("the recommendation differs 5% to either side of each break-even point", () => {
   const law = (asked: Question) => {
     const { recommendation } = freshPlanOf(textOf(asked));
     const flips = recommendation?.wouldChangeIf ?? [];

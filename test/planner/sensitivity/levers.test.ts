@@ -4,7 +4,7 @@ import { planText } from "../../../src/report/plan/planText.js";
 import type { PlanResult } from "../../../src/results/plan.js";
 import { planOf } from "../ask.js";
 
-/** A pair with a life of so many hours, of whose takeovers so many per cent fail. */
+/** Plans a pair with an MTBF of `life` hours, where `failing` percent of failovers fail. */
 const pair = (life: number, failing = 10) =>
   planOf(`state: stateless
 node: {failures: {hardware: {life: {exponential: ${life}h}, detection: {exponential: 30s}}}}
@@ -17,7 +17,7 @@ needs: {constraints: {architectures: [active-passive], maxNodes: 2}}`);
 
 const down = ({ candidates }: PlanResult) => candidates[0]!.unavailability.mean!;
 
-test("levers say by how much the advice is down less when something gets better: as plans with that do", {
+test("the elasticities of the recommendation match finite differences between plans", {
   tags: "deep",
 }, () => {
   const { sensitivity } = pair(2000).recommendation!.insight!;
@@ -30,7 +30,7 @@ test("levers say by how much the advice is down less when something gets better:
   );
 });
 
-test("levers are drawn, and told in the details; where nothing is advised there are none", { tags: "deep" }, () => {
+test("the sensitivity is charted and shown in the details, unless there is no recommendation", { tags: "deep" }, () => {
   const found = pair(2000);
   expect([...chartsOfPlan(found).keys()]).toEqual(["front", "levers"]);
   expect(planText(found, { colour: false, width: 100 })).toMatch(/What moves the downtime .*\n +life of hardware/);

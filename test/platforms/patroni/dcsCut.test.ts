@@ -17,26 +17,27 @@ function cut(changes: Partial<SettingsOf<"patroni">>, lasts?: number, incidents 
 const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length;
 
 describe("the link between a healthy primary and its etcd is cut", () => {
-  it("for 14.8 s at 30/1/14: always demoted, and no writes for about 12 s, as reported from production", () => {
+  it("for 14.8 s at 30/1/14: the primary is always demoted, with no writes for about 12 s, as reported from production", () => {
     const incidents = cut({ ttl: 30, loopWait: 1, retryTimeout: 14 }, 14.8);
     const down = incidents.map((incident) => incident.down);
-    // Stopped in 5 to 14 s, started in 2 to 2.7 s, promoted in 0.1 to 0.3 s; or a replica takes the key, 29 to 31 s on.
+    // Stopped in 5 to 14 s, started in 2 to 2.7 s and promoted in 0.1 to 0.3 s, or a replica acquires the key after 29
+    // to 31 s.
     expect(Math.min(...down)).toBeGreaterThan(7.1);
     expect(Math.max(...down)).toBeLessThan(17);
     expect(Math.abs(mean(down) - 12)).toBeLessThan(1);
-    // The list of members arrives at the third packet too late: 1 s of retry_timeout is no longer left.
+    // The member list arrives too late, at the third packet, when less than 1 s of retry_timeout is left.
     for (const { restored, down: seconds } of incidents) {
       expect(restored - seconds).toBeGreaterThanOrEqual(14.8 - 1e-9);
       expect(restored - seconds).toBeLessThan(16.001);
     }
   });
 
-  it("for 14.8 s at 60/10/20: the lease is renewed, whenever the cut came", () => {
+  it("for 14.8 s at 60/10/20: the lease is renewed, whenever the cut starts", () => {
     const incidents = cut({ ttl: 60, loopWait: 10, retryTimeout: 20 }, 14.8);
     expect(new Set(incidents.map(({ restored, down }) => `${restored} ${down}`))).toEqual(new Set(["0 0"]));
   });
 
-  it("for half of retry_timeout or less: never demoted, whatever the settings", () => {
+  it("for at most half of retry_timeout: the primary is never demoted, whatever the settings", () => {
     const anySettings = fc.record({
       loopWait: fc.integer({ min: 1, max: 20 }),
       retryTimeout: fc.integer({ min: 3, max: 30 }),
@@ -52,7 +53,7 @@ describe("the link between a healthy primary and its etcd is cut", () => {
     );
   });
 
-  it("for ever: demoted, and a replica takes over when the lease has run out; two never write", () => {
+  it("permanently: the primary is demoted, a replica takes over when the lease expires, and there are never two writers", () => {
     const settings = { ...PLATFORMS.patroni.defaults };
     const model = PLATFORMS.patroni.incident(settings, "dcsCut");
     const simulation = new Simulation(model, masterKey("for ever"));
@@ -69,13 +70,13 @@ describe("the link between a healthy primary and its etcd is cut", () => {
     for (const { restored, down } of cut({})) {
       expect(restored).toBeGreaterThan(20.1);
       expect(restored).toBeLessThan(30.8);
-      // It gave up 7/6 of retry_timeout after its look; the lease had 20 s from there.
+      // The agent gave up 7/6 of retry_timeout after its loop started, when the lease had 20 s left.
       expect(down).toBeGreaterThan(20 - 70 / 6 + 0.1 - 1e-9);
       expect(down).toBeLessThan(20 - 70 / 6 + 0.8);
     }
   });
 
-  it("longer cuts never do less harm", () => {
+  it("for longer: downtime never decreases", () => {
     const downs = [5, 9, 12, 14.8, 25, 60].map((lasts) => mean(cut({}, lasts).map(({ down }) => down)));
     expect(downs[0]).toBe(0);
     for (const [i, down] of downs.slice(0, 4).entries()) expect(downs[i + 1]!).toBeGreaterThanOrEqual(down - 0.3);

@@ -11,7 +11,7 @@ import { judgedOf, patroniReading } from "../settings.js";
 const times = (fault: FaultKind, settings: SettingsOf<"patroni"> = PLATFORMS.patroni.defaults, incidents = 2000) =>
   predict(PLATFORMS.patroni.incident(settings, fault), incidents);
 
-/** Settings that keep the rule loop_wait + 2 × retry_timeout ≤ ttl. */
+/** Settings that satisfy loop_wait + 2 × retry_timeout ≤ ttl. */
 const rightSettings = fc
   .record({
     loopWait: fc.integer({ min: 1, max: 20 }),
@@ -25,8 +25,8 @@ const rightSettings = fc
     ttl: loopWait + 2 * retryTimeout + slack,
   }));
 
-describe("a leader key on a lease", () => {
-  it("runs out between ttl − loop_wait and ttl, and is found gone half a second later at most", () => {
+describe("Patroni's leader key", () => {
+  it("expires between ttl − loop_wait and ttl, and is removed within half a second", () => {
     fc.assert(
       fc.property(rightSettings, (settings) => {
         const { ttd, ttr } = times("kill", settings, 200);
@@ -38,7 +38,7 @@ describe("a leader key on a lease", () => {
     );
   });
 
-  it("a host that does not answer costs the health check's two seconds more than one that refuses", () => {
+  it("an unresponsive host adds the health check's two seconds, compared with one that refuses connections", () => {
     const refused = times("kill");
     for (const fault of ["partition", "linkDown", "freeze"] as const) {
       const silent = times(fault);
@@ -47,14 +47,14 @@ describe("a leader key on a lease", () => {
     }
   });
 
-  it("a database killed under a living agent is restarted in place: no lease is waited for", () => {
+  it("a database killed under a live agent is restarted in place without waiting for the lease", () => {
     const { ttd, ttr } = times("databaseKill");
     expect(ttd[1999]).toBeLessThan(10);
     expect(ttr[0]).toBeGreaterThan(2);
     expect(ttr[1999]).toBeLessThan(12.7);
   });
 
-  it("an agent killed alone leaves two writers once the replica is promoted", () => {
+  it("killing only the agent leaves two writers once the replica is promoted", () => {
     const model = PLATFORMS.patroni.incident(PLATFORMS.patroni.defaults, "agentKill");
     const simulation = new Simulation(model, masterKey("two writers"));
     const levels = new Float64Array(model.levels.length);
@@ -64,7 +64,7 @@ describe("a leader key on a lease", () => {
     expect(levels[model.levels.indexOf("twoWriters")]).toBe(1);
   });
 
-  it("a cut-off primary has demoted itself before another takes over", () => {
+  it("a partitioned primary demotes itself before another takes over", () => {
     fc.assert(
       fc.property(rightSettings, (settings) => {
         const model = PLATFORMS.patroni.incident(settings, "partition");
@@ -84,15 +84,16 @@ describe("a leader key on a lease", () => {
   });
 
   it.each([
-    // Looks of the agent up to 10 s apart; etcd scans each half second, Consul strikes on time.
+    // The agent's loops are up to 10 s apart. etcd scans every half second, and Consul expires the key on time.
     ["kill", { store: "etcd" }, 20, 30.5],
     ["kill", { store: "consul" }, 20, 30],
-    // A replica that saw the last renewal looks every 10.5 s: three times until more than 30 s have passed, five until 45 s have.
+    // A replica that saw the last renewal polls every 10.5 s: three times to exceed 30 s, and five times to exceed 45
+    // s.
     ["kill", { store: "kubernetes" }, 21.5, 31.5],
     ["freeze", { store: "kubernetes", ttl: 45 }, 42.5, 52.5],
-    // Pings each 4 s, and ticks of 2 s.
+    // Pings every 4 s, and ticks of 2 s.
     ["hostLoss", { store: "zookeeper" }, 26, 32],
-    // A node that is gone from Consul's gossip has no session, whatever the ttl; one whose agent lives has.
+    // A node that Consul's gossip marks failed loses its session whatever the ttl. One whose agent is alive keeps it.
     ["linkDown", { store: "consul", ttl: 120 }, 7, 14],
     ["freeze", { store: "consul", ttl: 120 }, 110, 120],
   ] as const)("%s with %j: the key is gone after %f to %f s", (fault, changes, least, most) => {
@@ -103,13 +104,13 @@ describe("a leader key on a lease", () => {
     expect(ttd.at(-1)).toBeGreaterThan(most - 0.5);
   });
 
-  it("refuses a lease that a loop and two retries outlast", () => {
+  it("rejects a ttl shorter than one loop plus two retries", () => {
     const settings = { ...PLATFORMS.patroni.defaults, ttl: 20 };
     expect(() => PLATFORMS.patroni.incident(settings, "kill")).toThrow(/30 s\) must not exceed ttl \(20 s\)/);
   });
 });
 
-it("Patroni was measured so: kills and restarts 15 times each, partitions 9 times, no miss", () => {
+it("matches the measurements of Patroni: 15 kills, 15 restarts and 9 partitions", () => {
   const judged = judgedOf(patroniReading, 4000, 9);
   expect(judged.map(({ measured }) => measured.fault).sort()).toEqual([
     "partition_primary",

@@ -4,12 +4,12 @@ import { type Browser, chromium, type Page } from "playwright-core";
 
 const PROGRAM = process.env.CHROMIUM ?? "/usr/bin/chromium";
 
-/** Without a browser a person's tests go on without these; a machine that checks every change has one. */
+/** True if Chromium is not installed, so that local test runs skip browser tests. CI never skips them. */
 export const isWithoutBrowser = !existsSync(PROGRAM) && !process.env.CI;
 
 export const browser = (): Promise<Browser> => chromium.launch({ executablePath: PROGRAM, args: ["--no-sandbox"] });
 
-/** A file opened as a reader would, and whatever it complained of or asked the network for. */
+/** Opens a file in a new page, collecting its console messages, errors and network requests. */
 export async function opened(
   inside: Browser,
   file: string,
@@ -26,7 +26,7 @@ export async function opened(
   return { page, troubles };
 }
 
-/** What keeps people from reading a page who do not see it, or see little. */
+/** Returns the IDs of the serious and critical accessibility violations that axe finds. */
 export async function barriers(page: Page): Promise<string[]> {
   await page.evaluate(axe.source);
   const { violations } = (await page.evaluate("axe.run()")) as { violations: { id: string; impact: string }[] };

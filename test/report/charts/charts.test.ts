@@ -9,21 +9,21 @@ import type { Result } from "../../../src/results/result.js";
 import { exact, missed, nothingSeen, simulated } from "../samples.js";
 
 const compared = (...results: Result[]) => downtimeChart({ results });
-/** The texts drawn, in order. */
+/** Returns the texts in an SVG, in order. */
 const texts = (svg: string) => [...svg.matchAll(/<text[^>]*>([^<]+)<\/text>/g)].map((match) => match[1]);
 
 describe("the charts of a comparison", () => {
-  it("tell the downtime, its phases, and what was not seen", async () => {
+  it("show the downtime, its phases, and bounds for unobserved outages", async () => {
     const drawn = texts(await chartSvg(compared(simulated, missed, nothingSeen)));
     expect(drawn).toEqual(expect.arrayContaining(["Downtime per year and service", "n+1", "active-passive"]));
     expect(drawn).toEqual(expect.arrayContaining(["52.6 min", "2.81 h", "at most 44.2 s", "1 min", "1 h"]));
     expect(drawn).toEqual(expect.arrayContaining(["failover", "manual recovery"]));
   });
-  it("tell an architecture from itself", async () => {
+  it("label designs with the same architecture distinctly", async () => {
     const drawn = texts(await chartSvg(compared(simulated, { ...simulated, nodes: 8 }, exact)));
     expect(drawn).toEqual(expect.arrayContaining(["n+1, 6 nodes (1)", "n+1, 8 nodes", "n+1, 6 nodes (2)"]));
   });
-  it("split the cost, or say why not", async () => {
+  it("split the cost into infrastructure and outages, or say why not", async () => {
     const priced = texts(await chartSvg(costChart({ results: [missed, missed] })));
     expect(priced).toEqual(expect.arrayContaining(["infrastructure", "outages", "USD per year", "$62,120"]));
     const free = texts(await chartSvg(costChart({ results: [missed, simulated] })));
@@ -32,7 +32,7 @@ describe("the charts of a comparison", () => {
 });
 
 describe("the charts of a result", () => {
-  it("show what the downtime comes from", async () => {
+  it("show the causes of downtime", async () => {
     const drawn = texts(await chartSvg(causesChart(simulated)));
     expect(drawn).toEqual(
       expect.arrayContaining([
@@ -44,14 +44,14 @@ describe("the charts of a result", () => {
       ]),
     );
   });
-  it("say so where nothing went down", async () => {
+  it("say so if there was no downtime", async () => {
     expect(texts(await chartSvg(causesChart(nothingSeen)))).toContain("no downtime was seen");
   });
-  it("mark the recovery time objective among the outages", async () => {
+  it("mark the RTO among the outage durations", async () => {
     const drawn = texts(await chartSvg(outagesChart(missed)));
     expect(drawn).toEqual(expect.arrayContaining(["RTO 1 min", "to detect", "half within 29 s"]));
   });
-  it("tell a bound as what it is", async () => {
+  it("label a bound as a bound", async () => {
     const level = 0.95;
     const without = { mean: null, low: 0, high: 0.01, level };
     const probability = { mean: null, low: 0.998, high: 1, level };
@@ -61,14 +61,14 @@ describe("the charts of a result", () => {
   });
 });
 
-test("the same chart has the same bytes, in each theme its own", async () => {
+test("rendering is deterministic, and differs between themes", async () => {
   const draw = (theme: "light" | "dark") => chartSvg(compared(simulated, missed, nothingSeen), theme);
   const light = await draw("light");
   expect(await draw("light")).toBe(light);
   expect(await draw("dark")).not.toBe(light);
 });
 
-/** Contrast of two colours by WCAG 2.2, from 1 to 21. */
+/** Returns the WCAG 2.2 contrast ratio of two colors, from 1 to 21. */
 function contrast(a: string, b: string): number {
   const [light, dark] = [luminance(a), luminance(b)].sort((x, y) => y - x) as [number, number];
   return (light + 0.05) / (dark + 0.05);
@@ -82,13 +82,13 @@ function luminance(colour: string): number {
   return 0.2126 * part(1) + 0.7152 * part(3) + 0.0722 * part(5);
 }
 
-test.each(COLOURS)("%s stands out from both pages, and dark letters from it", (colour) => {
+test.each(COLOURS)("%s contrasts with light and dark pages, and with dark text", (colour) => {
   expect(contrast(colour, "#ffffff")).toBeGreaterThanOrEqual(3);
   expect(contrast(colour, "#1b1e23")).toBeGreaterThanOrEqual(3);
   expect(contrast(colour, "#111111")).toBeGreaterThanOrEqual(4.5);
 });
 
-test("names beside crowded points keep apart, and some are left out", () => {
+test("labels of crowded points do not overlap, and some are omitted", () => {
   const points = Array.from({ length: 40 }, (_, i) => ({ x: 100 + (i % 7) * 9, y: 60 + i, text: `name ${i}` }));
   const names = placed(points, points, 300, 200);
   expect(names.length).toBeGreaterThan(5);

@@ -7,11 +7,11 @@ import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { barriers, browser, isWithoutBrowser, opened } from "./browser.js";
 
-/** A4 less its margins, in pixels of a page: what is wider is printed smaller. */
+/** The width of A4 minus its margins, in CSS pixels. Anything wider is scaled down in print. */
 const PRINTED = 700;
 const LEAST_LETTERS = 11;
 
-/** Every chart there is, with the titles of its axes, units included. */
+/** The axis titles, including units, that each chart must show. */
 const AXES: Readonly<Record<string, readonly string[]>> = {
   forecast: ["configuration"],
   causes: [expect.stringMatching(/^(seconds|minutes) per year$/), "while in", "begun by"],
@@ -43,7 +43,7 @@ interface Drawn {
   readonly cut: readonly string[];
 }
 
-/** What a browser makes of every chart that it shows. */
+/** Measures every chart on a page as the browser renders it. */
 function drawnIn(page: Page): Promise<Drawn[]> {
   return page.evaluate(() => {
     const root = globalThis as unknown as { document: { querySelectorAll(selector: string): Iterable<Shape> } };
@@ -72,7 +72,7 @@ function drawnIn(page: Page): Promise<Drawn[]> {
         const texts = [...svg.querySelectorAll("text")].map((text) => ({
           told: text.textContent,
           box: text.getBoundingClientRect(),
-          // Labels of an axis for which there is no room are there, and hidden.
+          // Axis labels that do not fit are present but hidden.
           isShown: text.getAttribute("opacity") !== "0",
           size: Number.parseFloat(text.getAttribute("font-size") ?? "0"),
         }));
@@ -114,7 +114,7 @@ describe.skipIf(isWithoutBrowser)("the gallery, in a browser", () => {
 
   async function lettered(theme: "light" | "dark") {
     const { page, troubles } = await opened(inside, file, theme);
-    // The letters that charts are measured with, whatever this machine has.
+    // Load the fonts that charts are measured with, regardless of what is installed.
     const fonts = ["", "-Bold"].map((kind) => {
       const data = readFileSync(`fonts/DejaVuSans${kind}.ttf`).toString("base64");
       const weight = kind === "" ? "normal" : "bold";
@@ -125,26 +125,23 @@ describe.skipIf(isWithoutBrowser)("the gallery, in a browser", () => {
     return { page, troubles };
   }
 
-  it.each(["light", "dark"] as const)(
-    "has nothing cut off, too small or on top of another, on a %s page",
-    async (theme) => {
-      const { page, troubles } = await lettered(theme);
-      const drawn = await drawnIn(page);
-      expect(drawn.map(({ name }) => name)).toEqual(expect.arrayContaining(Object.keys(AXES)));
-      const points = drawn.filter(({ name }) => name === "downtime").map(({ symbols }) => symbols);
-      expect(points).toEqual([3, 20]);
-      for (const { name, texts, overlapping, cut, smallest, width, marks } of drawn) {
-        expect({ name, overlapping, cut }).toEqual({ name, overlapping: [], cut: [] });
-        expect(smallest * Math.min(1, PRINTED / width), name).toBeGreaterThanOrEqual(LEAST_LETTERS);
-        expect(texts.length, name).toBeGreaterThan(3);
-        expect(marks, name).toBeGreaterThan(1);
-        expect(texts, name).toEqual(expect.arrayContaining([...AXES[name]!]));
-      }
-      expect(troubles).toEqual([]);
-    },
-  );
+  it.each(["light", "dark"] as const)("has no clipped, tiny or overlapping text on a %s page", async (theme) => {
+    const { page, troubles } = await lettered(theme);
+    const drawn = await drawnIn(page);
+    expect(drawn.map(({ name }) => name)).toEqual(expect.arrayContaining(Object.keys(AXES)));
+    const points = drawn.filter(({ name }) => name === "downtime").map(({ symbols }) => symbols);
+    expect(points).toEqual([3, 20]);
+    for (const { name, texts, overlapping, cut, smallest, width, marks } of drawn) {
+      expect({ name, overlapping, cut }).toEqual({ name, overlapping: [], cut: [] });
+      expect(smallest * Math.min(1, PRINTED / width), name).toBeGreaterThanOrEqual(LEAST_LETTERS);
+      expect(texts.length, name).toBeGreaterThan(3);
+      expect(marks, name).toBeGreaterThan(1);
+      expect(texts, name).toEqual(expect.arrayContaining([...AXES[name]!]));
+    }
+    expect(troubles).toEqual([]);
+  });
 
-  it("can be read by those who do not see it", async () => {
+  it("has no serious accessibility violations", async () => {
     const { page } = await opened(inside, file, "dark");
     expect(await barriers(page)).toEqual([]);
   });

@@ -19,7 +19,7 @@ describe("a stored document", () => {
     version("2.0", ({ rto, ...older }) => ({ ...older, objectives: { rto } })),
   ];
 
-  it("is brought up to date, version by version", () => {
+  it("is upgraded one version at a time", () => {
     const today = { places: 1, objectives: { rto: 60 } };
     expect(upgraded({ formatVersion: "1.0", rto: 60 }, versions)).toEqual({
       document: { formatVersion: "1.0", ...today },
@@ -30,14 +30,14 @@ describe("a stored document", () => {
     expect(upgraded({ formatVersion: "2.0", ...today }, versions)).toMatchObject({ document: today });
   });
 
-  it("may have keys of a later minor version, and no other later version", () => {
+  it("is accepted from a later minor version, but not from a later major version", () => {
     const later = { formatVersion: "1.0", format: "plan 2.7", more: 1 };
     expect(upgraded(later, versions)).toEqual({ document: later });
     expect(upgraded({ formatVersion: "3.0" }, versions)).toEqual({ newer: "3.0" });
   });
 });
 
-it("versions only grow, and each says what it brings", () => {
+it("format versions increase, and each describes what it adds", () => {
   for (const versions of Object.values(FORMATS)) {
     const numbers = versions.map(({ version }) =>
       Number(version.replace(/\.(\d+)$/, (_, minor) => minor.padStart(3, "0"))),
@@ -47,8 +47,8 @@ it("versions only grow, and each says what it brings", () => {
   }
 });
 
-describe("what a later hasim wrote is told from what is no such file", () => {
-  it("a plan", () => {
+describe("a file from a newer hasim is distinguished from an invalid file", () => {
+  it("for a saved plan", () => {
     expect(savedPlan(kept("plan.json"))).toMatchObject({ formatVersion: "1.0" });
     expect(savedPlan(kept("plan.json").replace('"formatVersion": "1.0"', '"formatVersion": "2.0"'))).toEqual({
       newer: "2.0",
@@ -57,7 +57,7 @@ describe("what a later hasim wrote is told from what is no such file", () => {
     expect(savedPlan("null")).toBeUndefined();
   });
 
-  it("a history", () => {
+  it("for a drill history", () => {
     const lines = kept("history.jsonl");
     expect(readHistory(lines)).toMatchObject({ lines: [{ hasim: "0.1.0" }, { hasim: "0.1.0" }] });
     expect(readHistory(`${lines}{"format": "history 2.0"}\n`)).toMatchObject({ wrong: { line: 3, newer: "2.0" } });

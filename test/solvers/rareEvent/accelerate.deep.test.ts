@@ -5,9 +5,9 @@ import { AcceleratedRun, acceleratedUnavailability } from "../../../src/study/me
 import { ORACLES } from "./rareOracles.js";
 
 /**
- * Runs one after another until it is decided whether their intervals cover as 95 % do or as 88 %: A. Wald's sequential
- * test, Annals of Mathematical Statistics 16, 1945. A method that covers 95 % is refused once in a thousand times, one that
- * covers 88 % accepted once in twenty; about a hundred runs decide. `npm run bench:rare` counts a thousand and more.
+ * Runs trials until Wald's sequential probability ratio test decides between 95% and 88% coverage (A. Wald, Annals of
+ * Mathematical Statistics 16, 1945). A method with 95% is rejected once in a thousand, and one with 88% accepted once
+ * in twenty; about a hundred runs decide. `npm run bench:rare` uses a thousand or more.
  */
 function covers(hold: (run: number) => boolean): { accepted: boolean; runs: number } {
   const [good, bad] = [0.95, 0.88];
@@ -19,7 +19,7 @@ function covers(hold: (run: number) => boolean): { accepted: boolean; runs: numb
   }
 }
 
-describe("95 % intervals of runs that stop by themselves cover the truth as often as they say", () => {
+describe("95% intervals of sequentially stopped runs have nominal coverage", () => {
   it.each(["L2", "2 of 3, 8760/1 h", "cold standby, gamma repair"])("%s", (name) => {
     const { model, exact, warmup } = ORACLES.find((oracle) => oracle.name === name)!;
     const what = { warmup, horizon: 1, rto: Number.POSITIVE_INFINITY, rtoFrom: "disruption" as const };
@@ -33,12 +33,12 @@ describe("95 % intervals of runs that stop by themselves cover the truth as ofte
     expect(found.accepted).toBe(true);
   });
 
-  it("the test itself refuses intervals that cover 85 %", () => {
+  it("the test itself rejects 85% coverage", () => {
     expect(covers((run) => run % 20 >= 3).accepted).toBe(false);
   });
 });
 
-it("a likelihood ratio that is wrong by 1 % is seen", () => {
+it("a likelihood ratio that is wrong by 1% is detected", () => {
   const { model, exact, warmup } = ORACLES.find(({ name }) => name === "2 of 3 Weibull 2 / deterministic")!;
   const off = (misweight: number) => {
     const what = { warmup, horizon: 1, rto: Number.POSITIVE_INFINITY, rtoFrom: "disruption" as const };

@@ -7,7 +7,7 @@ import { Crowds } from "../../../src/solvers/rareEvent/crowds.js";
 const CLOCKS = 30;
 const LAWS: readonly Law[] = [1, 2, 2].map((mean) => exponential({ mean }));
 
-/** Clocks by law and speed, as a list that is searched from end to end. */
+/** A reference implementation: clocks with their distribution and speed, searched linearly. */
 class Obvious {
   readonly all = new Map<number, { law: Law; speed: number }>();
 
@@ -17,7 +17,7 @@ class Obvious {
   }
 }
 
-/** Everybody in a crowd, found by picking at the middle of each share. */
+/** Lists a group's members by picking at the midpoint of each member's share. */
 const membersOf = (crowds: Crowds, crowd: number): number[] => {
   const count = crowds.counts[crowd]!;
   return Array.from({ length: count }, (_, i) => crowds.pick(crowd, (i + 0.5) / count));
@@ -32,7 +32,7 @@ const step = fc.record({
   copies: fc.integer({ min: 0, max: 9 }).map((n) => n === 0),
 });
 
-it("crowds hold who is alike, each as likely to be picked as any other, whoever came, left or was copied before", () => {
+it("groups hold exactly the identical clocks, each equally likely to be picked, after any joins, leaves and copies", () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 200 }), (steps) => {
       let crowds = new Crowds(CLOCKS);

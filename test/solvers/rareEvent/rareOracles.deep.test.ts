@@ -58,7 +58,7 @@ function sigmasOff(sample: AcceleratedSample, exact: number): number {
   return (mean / sample.observation.horizon - exact) / (error / sample.observation.horizon);
 }
 
-describe("rare downtime is known to ±5 % and agrees with known answers", () => {
+describe("rare downtime is estimated to ±5% and agrees with known results", () => {
   const squares: number[] = [];
   for (const { name, model, exact, warmup } of ORACLES) {
     it(`${name}: ${exact.toExponential(3)}`, () => {
@@ -72,7 +72,7 @@ describe("rare downtime is known to ±5 % and agrees with known answers", () => 
     });
   }
 
-  it("by as much as chance allows", () => {
+  it("with deviations as large as chance predicts", () => {
     expect(squares.length).toBeGreaterThanOrEqual(40);
     const mean = squares.reduce((a, b) => a + b, 0) / squares.length;
     expect(mean).toBeGreaterThan(0.42);
@@ -80,7 +80,7 @@ describe("rare downtime is known to ±5 % and agrees with known answers", () => 
   });
 });
 
-describe("its figures are those of the exact reading", () => {
+describe("its metrics match those of the exact solver", () => {
   for (const name of ["L2 changed", "3 of 5, 8760/1 h", "two failure modes"]) {
     it(name, () => {
       const { model, warmup } = ORACLES.find((oracle) => oracle.name === name)!;
@@ -114,7 +114,7 @@ describe("its figures are those of the exact reading", () => {
   }
 });
 
-describe("durations of rare outages, weighted", () => {
+describe("weighted durations of rare outages", () => {
   const durations = (name: string, seed: string, replications: number | "auto" = "auto") => {
     const { model, warmup } = ORACLES.find((oracle) => oracle.name === name)!;
     const sample = accelerated(model, asked(warmup, HOUR / 4), plan(seed, replications));
@@ -122,21 +122,22 @@ describe("durations of rare outages, weighted", () => {
   };
   const QUANTILES = { p5: 0.05, p50: 0.5, p95: 0.95, p99: 0.99 } as const;
 
-  // Three of five are down until the first of three repairs ends; a fourth failure meanwhile is one in ten thousand.
+  // Three of five stay down until the first of three repairs ends. A fourth failure meanwhile has a chance of one in
+  // ten thousand.
   const firstOfThree = (q: number) => (-Math.log1p(-q) * HOUR) / 3;
-  // The second of three fails at any moment of the hour that the first is repaired in.
+  // The second of three nodes fails at a uniform time within the hour of the first one's repair.
   const evenly = (q: number) => q * HOUR;
   it.each([
     ["3 of 5, 8760/1 h", firstOfThree, Math.exp(-3 / 4)],
     ["2 of 3 Weibull 2 / deterministic", evenly, 3 / 4],
-  ])("%s: quantiles, and the share beyond an RTO of a quarter of an hour", (name, quantile, beyond) => {
+  ])("%s: have the right quantiles and fraction beyond an RTO of 15 minutes", (name, quantile, beyond) => {
     const { outageDuration, timeToRecover, violations } = durations(name, "lengths");
     for (const [key, q] of Object.entries(QUANTILES) as [keyof typeof QUANTILES, number][]) {
       const { low, high } = outageDuration![key];
       expect(low, key).toBeLessThan(quantile(q) * 1.004);
       expect(high, key).toBeGreaterThan(quantile(q) * 0.996);
     }
-    // Hundreds of outages in effect: a median to within a few per cent of the weight.
+    // With hundreds of effective outages, the median is known to a few percent of the weight.
     expect(outageDuration!.count).toBeGreaterThan(300);
     expect(outageDuration!.p50.high / outageDuration!.p50.low).toBeLessThan(1.6);
     expect(timeToRecover!.p50).toEqual(outageDuration!.p50);
@@ -144,7 +145,7 @@ describe("durations of rare outages, weighted", () => {
     expect(violations!.withinShare!.high).toBeGreaterThan(1 - beyond);
   });
 
-  it("the interval of a median covers it as often as it says", () => {
+  it("the confidence interval of the median has nominal coverage", () => {
     const { model, warmup } = ORACLES.find((oracle) => oracle.name === "3 of 5, 8760/1 h")!;
     const runs = 200;
     let covered = 0;
@@ -153,13 +154,13 @@ describe("durations of rare outages, weighted", () => {
       const { low, high } = outage.quantileInterval(0.5, 0.95);
       if (low <= firstOfThree(0.5) && firstOfThree(0.5) <= high) covered++;
     }
-    // 99.9 % of runs of a method that covers 95 % of the time lie in this band (binomial).
+    // With 95% coverage, the count lies in this binomial band in 99.9% of cases.
     expect(covered).toBeGreaterThanOrEqual(180);
     expect(covered).toBeLessThanOrEqual(199);
   });
 });
 
-/** Six nodes, one a spare, with everything that a cluster can have, failing often enough for an ordinary simulation. */
+/** Six nodes including a spare, with many features, failing often enough for plain Monte Carlo. */
 function busy(changes: Partial<Plant> = {}): Plant {
   const mode = {
     name: "hardware",
@@ -204,15 +205,16 @@ function busy(changes: Partial<Plant> = {}): Plant {
   };
 }
 
-describe("every column means what it means in an ordinary simulation", () => {
+describe("every result column matches plain Monte Carlo", () => {
   const { EVENTS, YEARS_VIOLATED, VIOLATION_AHEAD, MISSION_DOWN, MISSION_OUTAGES, MISSION_FAILED, FIRST_OUTAGE } =
     Column;
   const notEstimated: readonly number[] = [
     EVENTS,
     YEARS_VIOLATED,
-    // Of one excursion alone; in an ordinary simulation the years ahead of several overlap. See yearWithout.test.ts.
+    // Computed per excursion, whereas in plain simulation the years ahead of several overlap. See
+    // violationFreeYears.test.ts.
     VIOLATION_AHEAD,
-    // Both of these again, by class of disruption.
+    // The previous two, by disruption class.
     ...columns(Column.YEARS_VIOLATED_OF, Column.DATA_LOSSES),
     MISSION_DOWN,
     MISSION_OUTAGES,
@@ -251,16 +253,16 @@ describe("every column means what it means in an ordinary simulation", () => {
   }
 });
 
-describe("the accelerated reading", () => {
+describe("rare-event simulation", () => {
   const { model, warmup, exact } = ORACLES.find(({ name }) => name === "2 of 3, 8760/1 h")!;
 
-  it("gives the same rows for the same seed, and others for another", () => {
+  it("gives the same rows for the same seed, and different rows for another", () => {
     const rows = (seed: string) => accelerated(model, asked(warmup), plan(seed, 20)).column(Column.LEVELS + DOWN);
     expect(rows("a")).toEqual(rows("a"));
     expect(rows("a")).not.toEqual(rows("b"));
   });
 
-  it("gives a replication the same row whichever were computed before it", () => {
+  it("gives a replication the same row regardless of which were computed before", () => {
     const what = { ...asked(warmup), horizon: 1e8 };
     const reading = () => new Acceleration(model, masterKey("s"), what, HOUR);
     const inOrder = reading();
@@ -269,7 +271,7 @@ describe("the accelerated reading", () => {
     for (const r of [3, 1]) expect(other.replicate(r)).toEqual(rows[r]);
   });
 
-  it("is right however hard it pushes, and from however many branches", () => {
+  it("is unbiased for any forcing strength and number of branches", () => {
     for (const effort of [
       { force: 0.3, balance: 0, branches: 1 },
       { force: 0.6, balance: 1, branches: 5 },
@@ -278,8 +280,8 @@ describe("the accelerated reading", () => {
     }
   });
 
-  it("would show a likelihood ratio that is wrong by 1 %", () => {
-    // Two nodes are left for an hour: one of them fails with probability 1 − e^(−2·1/8760), and that is an outage.
+  it("would reveal a likelihood ratio that is wrong by 1%", () => {
+    // Two nodes are left for an hour. One of them fails with probability 1 − e^(−2·1/8760), which is an outage.
     const three = clusterModel(kOfN(2, 3, exponential({ mean: 8760 * HOUR }), deterministic({ value: HOUR })));
     const exactly = -Math.expm1(-2 / 8760);
     const off = (misweight: number) => {
@@ -300,7 +302,7 @@ describe("the accelerated reading", () => {
     expect(Math.abs(off(0.99))).toBeGreaterThan(Z);
   });
 
-  it("says whether an ordinary simulation could do it", () => {
+  it("predicts whether plain Monte Carlo would be feasible", () => {
     const events = (name: string) => {
       const oracle = ORACLES.find((o) => o.name === name)!;
       const sample = accelerated(oracle.model, asked(oracle.warmup));
@@ -310,14 +312,14 @@ describe("the accelerated reading", () => {
     expect(events("3 of 5, 8760/1 h")).toBeGreaterThan(1e9);
   });
 
-  it("refuses where all is seldom well, and says why", () => {
+  it("refuses a system that is rarely healthy, and gives the reason", () => {
     const crowd = clusterModel(kOfN(1000, 2000, exponential({ mean: 1000 * HOUR }), exponential({ mean: 100 * HOUR })));
     expect(new AcceleratedRun(crowd, asked(0), "s").until(plan("s"))).toEqual({
       refused: "all was never well again in a pilot run",
     });
   });
 
-  it("doubts weights that expect fewer outages than the trunk saw without them", () => {
+  it("flags weights that predict fewer outages than the unweighted trunk observed", () => {
     const frequent = ORACLES.find(({ name }) => name === "2 of 3, 200/4 h")!;
     const of = (misweight: number) =>
       accelerated(frequent.model, asked(frequent.warmup), plan("seen", 100), { ...EFFORT, misweight }).doubts.join();
@@ -325,7 +327,7 @@ describe("the accelerated reading", () => {
     expect(of(0.5)).toMatch(/had an outage by chance where the weights expect/);
   });
 
-  it("doubts a result that rests on few terms", () => {
+  it("flags a result that rests on few terms", () => {
     const sample = accelerated(model, asked(warmup), plan("s", 2));
     expect(sample.doubts.join()).toMatch(/effective sample size is \d+, below 100/);
     const terms = new Terms();
@@ -336,7 +338,7 @@ describe("the accelerated reading", () => {
   });
 });
 
-describe("a length-biased law", () => {
+describe("a length-biased distribution", () => {
   const laws = {
     exponential: exponential({ mean: 3 }),
     lognormal: lognormal({ mean: 3, sigma: 0.7 }),
@@ -369,7 +371,7 @@ describe("a length-biased law", () => {
     });
   }
 
-  it("of a law without spread is the law", () => {
+  it("of a constant is that constant", () => {
     expect(lengthBiased(deterministic({ value: 5 }))!(new Stream())).toBe(5);
   });
 });

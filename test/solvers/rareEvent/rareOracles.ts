@@ -20,12 +20,12 @@ import { referencePlant } from "../referenceSpecs.js";
 
 const HOUR = 3600;
 
-/** A system with a known long-run unavailability that comes from somewhere else than a simulation. */
+/** A system whose steady-state unavailability is known without simulation. */
 export interface Oracle {
   readonly name: string;
   readonly model: Model;
   readonly exact: number;
-  /** Seconds to forget that everything was new. */
+  /** The warm-up in seconds needed to forget the all-new start. */
   readonly warmup: number;
 }
 
@@ -35,7 +35,7 @@ const ln = (hours: number, sigma: number) => lognormal({ mean: hours * HOUR, sig
 const det = (hours: number) => deterministic({ value: hours * HOUR });
 const gam = (hours: number, shape: number) => gamma({ mean: hours * HOUR, shape });
 
-/** k of n nodes that serve together, each failing and being repaired by the given laws. */
+/** Builds k of n nodes that serve together, each with the given lifetime and repair distributions. */
 export function kOfN(k: number, n: number, life: Law, repair: Law, crews = n, changes: Partial<Plant> = {}): Plant {
   const mode = {
     name: "hardware",
@@ -59,7 +59,7 @@ export function kOfN(k: number, n: number, life: Law, repair: Law, crews = n, ch
   };
 }
 
-/** The chain's own figure: no rounding worth speaking of down to 1e-18. */
+/** Returns the unavailability from the Markov chain, with negligible rounding error down to 1e-18. */
 function chainUnavailability(model: Model, phases: PhaseChoice = {}): number {
   const chain = enumerate(model, { phases });
   return longRunMean(steadyState(chain), levelVector(chain, DOWN));
@@ -70,7 +70,10 @@ function byChain(name: string, plant: Plant, phases: PhaseChoice = {}): Oracle {
   return { name, model, exact: chainUnavailability(model, phases), warmup: 400 * HOUR };
 }
 
-/** A crew for each node: a node is down with probability MTTR/(MTTF + MTTR) whatever the laws, and on its own. */
+/**
+ * With a crew per node, each node is independently down with probability MTTR/(MTTF + MTTR), whatever the
+ * distributions.
+ */
 export function byProduct(name: string, k: number, n: number, life: Law, repair: Law): Oracle {
   const q = repair.mean / (life.mean + repair.mean);
   let exact = 0;
@@ -83,9 +86,10 @@ function binomial(n: number, k: number): number {
 }
 
 /**
- * One node at work and one spare, one crew, exponential lives of rate λ, any repair G with transform L = E e^(−λG): a repair
- * begins while the other works; it ends first with probability L, and then the next failure is 1/λ (cold) or 1/2λ (hot)
- * away. Down E(G − X)⁺ = EG − (1 − L)/λ of each EG + L/λ (or L/2λ).
+ * One active node and one spare, one crew, exponential lifetimes of rate λ, and any repair time G with transform L = E
+ * e^(−λG). A repair starts while the other node works. It ends first with probability L, and the next failure then
+ * comes after 1/λ (cold) or 1/2λ (hot). The system is down for E(G − X)⁺ = EG − (1 − L)/λ of each cycle of EG + L/λ (or
+ * L/2λ).
  */
 function standby(
   name: string,
@@ -116,7 +120,7 @@ function reference(name: string, changes: Partial<Plant> = {}): Oracle {
   });
 }
 
-/** Two kinds of node, one ten times worse than the other, and a cause common to all. */
+/** Two classes of node, one failing ten times as often as the other. */
 function unequal(): Plant {
   const plant = kOfN(2, 4, exp(10_000), exp(4), 4);
   const mode = plant.classes[0]!.modes[0]!;
@@ -129,7 +133,7 @@ function unequal(): Plant {
   };
 }
 
-/** Nodes that restart often and break seldom; the breaks take long. */
+/** Nodes that restart often and break rarely, with long repairs. */
 function twoModes(): Plant {
   const plant = kOfN(2, 3, exp(40_000), exp(8));
   const mode = plant.classes[0]!.modes[0]!;
@@ -144,7 +148,9 @@ function twoModes(): Plant {
   return { ...plant, classes: [{ name: "node", count: 3, modes: [mode, restart] }] };
 }
 
-/** Five services on six nodes: seconds down at each failover, hours when a second node fails before the repair. */
+/**
+ * Five services on six nodes: seconds of downtime at each failover, and hours if a second node fails before the repair.
+ */
 function failoversAndLosses(): Plant {
   const plant = kOfN(5, 6, exp(8760), exp(4), 1, {
     slots: 5,
@@ -155,7 +161,10 @@ function failoversAndLosses(): Plant {
   return { ...plant, classes: [{ name: "node", count: 6, modes: [mode] }] };
 }
 
-/** `slots` services on one node more, found and taken over in seconds; now and then a takeover does not work, and takes a person hours. */
+/**
+ * `slots` services with one spare node, with detection and failover in seconds. Occasionally a failover fails and takes
+ * an operator hours.
+ */
 function seldomFailingTakeovers(slots: number, life: number, fails: number, changes: Partial<Plant> = {}): Plant {
   const plant = kOfN(slots, slots + 1, exp(life), exp(8), 1, {
     slots,
@@ -167,7 +176,10 @@ function seldomFailingTakeovers(slots: number, life: number, fails: number, chan
   return { ...plant, classes: [{ name: "node", count: slots + 1, modes: [mode] }] };
 }
 
-/** Votes in two racks, a crew in each, and the link between them; rates an hour. Shaped as the reference models Q1 and Q2. */
+/**
+ * Voters in two racks with a crew each, and the link between them; rates are per hour. Modeled on the reference models
+ * Q1 and Q2.
+ */
 function twoRacks(name: string, a: number, b: number, fails: number, cut: number): Oracle {
   const { classes, takeover, standby } = kOfN(1, a + b, exp(1 / fails), exp(4));
   const nothing = immediate();
@@ -246,7 +258,7 @@ export const ORACLES: readonly Oracle[] = [
   byProduct("1 of 2 gamma / Weibull", 1, 2, gam(4000, 2), wb(6, 0.8)),
   byProduct("1 of 6, deterministic repair", 1, 6, exp(1000), det(20)),
   byProduct("2 of 3, gamma repair", 2, 3, exp(3000), gam(10, 4)),
-  // One to six phases for the two timers move the seventh digit.
+  // Using one to six phases for the two timers changes only the seventh digit.
   byChain("n+1 of six, heartbeat timeout, 30 s takeover", failoversAndLosses(), { detect: 2, takeover: 2 }),
   twoRacks("three votes in two racks, links fail", 2, 1, 1e-3, 5e-4),
   twoRacks("five votes in two racks, links fail", 3, 2, 1e-3, 5e-4),

@@ -18,8 +18,9 @@ const LIVES: readonly (readonly [string, Law])[] = [
   ["hardly any spread", weibull({ mean: LIFE, shape: 100 })],
 ];
 
-// With a crew for each, one is down as often as the other, and whether both are is a matter of chance. New together they would fail together.
-it.each(LIVES)("in the long run nodes are of all ages, also with lives of %s", { tags: "deep" }, (name, life) => {
+// With a crew each, the nodes are down equally often and independently in steady state. If they started new together,
+// they would fail together.
+it.each(LIVES)("nodes have random ages in steady state, even with lifetimes of %s", { tags: "deep" }, (name, life) => {
   const { model, exact, warmup } = byProduct(name, 1, 2, life, exponential({ mean: 10 * HOUR }));
   const horizon = 16 * LIFE;
   const what = { warmup, horizon, rto: Number.POSITIVE_INFINITY, rtoFrom: "disruption" as const };

@@ -8,7 +8,7 @@ import { Column } from "../../../src/solvers/simulation/observers/observation.js
 import { designOf, observationOf } from "../../../src/study/answer.js";
 import { scenario } from "../../scenario/catalogue.js";
 
-/** Two are rarely lost at once, beside what is down for minutes all the time. */
+/** Both nodes are rarely lost at once, while minutes of downtime from other causes are frequent. */
 const PAIR = `architecture: active-passive
 nodes: 2
 node:
@@ -21,7 +21,7 @@ coverage: 95%
 manualRecovery: {exponential: 1h}
 `;
 
-/** Three are lost at once, where each takeover may need a person. */
+/** Three nodes must be lost at once, and each failover may need an operator. */
 const TWO_SPARES = `architecture: n+m
 nodes: 4
 service: {spares: 2}
@@ -34,7 +34,7 @@ manualRecovery: {exponential: 46min}
 
 const REPLICATIONS = 3000;
 
-/** The share of time lost to a phase in each replication. */
+/** Returns the fraction of time lost to a phase in each replication. */
 function replicate(text: string, excursion: number, phase: string): { values: number[]; exact: number; ofAll: number } {
   const found = designOf(scenario(text));
   if ("complaints" in found) throw new Error(JSON.stringify(found.complaints));
@@ -48,12 +48,12 @@ function replicate(text: string, excursion: number, phase: string): { values: nu
   return { values, exact, ofAll: exact / unavailability.mean! };
 }
 
-// How long an excursion lasts is what a short pilot says, which has met no failure of the hardware of the pair.
+// The excursion lengths are those of a short pilot run, which saw no hardware failure of the pair.
 it.each([
   ["pair", PAIR, 220],
   ["n+m", TWO_SPARES, 5000],
 ])(
-  "what makes up a thousandth of the downtime and less is known nearly as well as the rest: %s",
+  "a cause with 0.1% of the downtime or less is estimated nearly as precisely as the rest: %s",
   { tags: "deep" },
   (_, text, seconds) => {
     const { values, exact, ofAll } = replicate(text, seconds, "capacityLost");

@@ -1,2 +1,2 @@
-/** The columns of a row from one to before another. */
+/** Returns the column indices from `from` up to but excluding `end`. */
 export const columns = (from: number, end: number): number[] => Array.from({ length: end - from }, (_, i) => from + i);

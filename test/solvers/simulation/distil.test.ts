@@ -14,7 +14,7 @@ interface Pair {
   readonly rest: number;
 }
 
-/** Incidents of the protocol itself, with a seed of their own. */
+/** Simulates incidents of the protocol itself, with a separate seed. */
 function played(platform: Platform, fault: Parameters<ReturnType<typeof protocolOf>["incident"]>[1]): Pair[] {
   const protocol = protocolOf(platform);
   const simulation = new Simulation(protocol.incident(protocol.defaults, fault), masterKey("held together"));
@@ -28,14 +28,14 @@ function drawn({ classes }: Distilled): Pair[] {
   const streams = new Streams(masterKey("drawn"), ["class", "ttd", "held", "rest"]);
   return Array.from({ length: INCIDENTS }, (_, i) => {
     streams.replication(i);
-    // All classes of a distilled law have the same share.
+    // All classes of a derived timing are equally likely.
     const of = classes[Math.floor(classes.length * streams.of(0).uniform())]!;
     const held = of.held?.sample(streams.of(2)) ?? 0;
     return { ttd: of.detection.sample(streams.of(1)), rest: held + of.recovery.sample(streams.of(3)) };
   });
 }
 
-/** Two-sample Kolmogorov-Smirnov distance; steps of rounding are no difference. */
+/** Returns the two-sample Kolmogorov–Smirnov distance, ignoring differences from rounding. */
 function distance(one: readonly number[], other: readonly number[]): number {
   const rounded = (times: readonly number[]) => times.map((time) => Math.round(time * 1e6)).sort((a, b) => a - b);
   const [a, b] = [rounded(one), rounded(other)];
@@ -52,7 +52,10 @@ function distance(one: readonly number[], other: readonly number[]): number {
   return Math.max(...[...a, ...b].map((value) => Math.abs(below(a, value) - below(b, value))));
 }
 
-/** Critical distance at 0.0001 for samples of this size: with some 200 comparisons none is beyond it by chance. */
+/**
+ * The critical distance at the 0.0001 level for samples of this size, so that none of about 200 comparisons exceeds it
+ * by chance.
+ */
 const CRITICAL = 2.23 * Math.sqrt(2 / INCIDENTS);
 
 function correlation(pairs: readonly Pair[]): number {
@@ -74,8 +77,8 @@ const cases = (Object.keys(PLATFORMS) as Platform[]).flatMap((platform) =>
   })),
 );
 
-describe.each(cases)("$platform struck by $fault", ({ platform, fault, tags }) => {
-  it("is told by its distilled law: each time, their sum, and how they go together", { tags }, () => {
+describe.each(cases)("$platform with the fault $fault", ({ platform, fault, tags }) => {
+  it("matches its derived timing in each time, their sum and their correlation", { tags }, () => {
     const protocol = protocolOf(platform);
     const distilled = distil(protocol.incident(protocol.defaults, fault));
     const pairs = played(platform, fault);
@@ -88,13 +91,14 @@ describe.each(cases)("$platform struck by $fault", ({ platform, fault, tags }) =
     for (const of of [(p: Pair) => p.ttd, (p: Pair) => p.rest, (p: Pair) => p.ttd + p.rest]) {
       expect(distance(pairs.map(of), law.map(of))).toBeLessThan(CRITICAL);
     }
-    // Standard error of a correlation: 0.022; two of them, and what dividing into classes loses.
+    // A correlation's standard error is 0.022 here. Allow for two such errors, and for the loss from dividing into
+    // classes.
     expect(Math.abs(correlation(pairs) - correlation(law))).toBeLessThan(0.12);
   });
 });
 
-describe("exact laws", () => {
-  it("keepalived: three advertisements and the skew, less what has passed since the last one", () => {
+describe("exactly derived timings", () => {
+  it("keepalived: three advertisement intervals plus the skew, minus the time since the last advertisement", () => {
     const { detection, classes, sampled } = distil(
       PLATFORMS.keepalived.incident(PLATFORMS.keepalived.defaults, "kill"),
     ) as Distilled;
@@ -106,7 +110,7 @@ describe("exact laws", () => {
     expect(classes[0]!.recovery.mean).toBe(0);
   });
 
-  it("corosync: the consensus, and one join more in one of ten", () => {
+  it("corosync: the consensus timeout, plus an extra join in one case in ten", () => {
     const { classes } = distil(PLATFORMS.corosync.incident(PLATFORMS.corosync.defaults, "kill")) as Distilled;
     // 1.2 × (3 s + 650 ms), 4 ms, and 50 ms × 0.1.
     expect(classes[0]!.recovery.mean).toBeCloseTo(1.2 * 3.65 + 0.004 + 0.005, 12);

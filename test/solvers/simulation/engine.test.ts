@@ -21,7 +21,7 @@ import { watchOf } from "./watchOf.js";
 
 const MASTER = masterKey("engine");
 
-/** Runs every handler. */
+/** Disables memoization, so that every handler runs. */
 class Forgetful extends Handlers {
   override fire(activity: number, state: number, events: number): number {
     super.fire(activity, state, events);
@@ -44,7 +44,10 @@ function holdAlike(one: Watch, other: Watch, activities: number): number {
   return events;
 }
 
-/** Holds WebAssembly that recalls against JavaScript that does not, bit by bit. @returns the share of activities whose handler ran. */
+/**
+ * Compares memoizing WebAssembly with non-memoizing JavaScript, bit by bit.
+ * @returns the fraction of events whose handler ran.
+ */
 function heldAgainstSlowTwin(model: Model, what: () => Observation, activities: number): number {
   let fired = 0;
   const counting: Model = {
@@ -76,29 +79,29 @@ const LARGE = {
   "a standby site": "{architecture: warm-standby, nodes: 60}",
 };
 
-describe("the engine", () => {
-  it("is WebAssembly, but for a model that would not fit", () => {
+describe("the simulation engine", () => {
+  it("is WebAssembly, except for a model that would not fit", () => {
     expect(engineFor(0)).not.toBe(scripted);
     expect(engineFor(2 ** 32)).toBe(scripted);
   });
 
   it.each(["pacemaker-pair-two-node", "common-cause", "batch-job-deadline", "five-services-one-spare"])(
-    "is the same as its slow twin, and runs few handlers: %s",
+    "matches the uncached JavaScript engine while running few handlers: %s",
     (name) => {
       expect(heldAgainstSlowTwin(...asked(`${name}.yaml`), 30_000)).toBeLessThan(0.2);
     },
   );
 
-  it.each(Object.entries(LARGE))("is the same, and runs few handlers, with %s", (_, text) => {
+  it.each(Object.entries(LARGE))("matches the uncached engine while running few handlers, with %s", (_, text) => {
     expect(heldAgainstSlowTwin(...written(text), 150_000)).toBeLessThan(0.2);
   });
 
-  it("runs each once where states do not come again", () => {
+  it("runs each handler exactly once if states do not recur", () => {
     expect(heldAgainstSlowTwin(...asked("bench/problem-b.yaml", { nodes: "200" }), 30_000)).toBe(1);
   });
 
   it.each(ARCHITECTURES.map((one) => [one.name, one] as const))(
-    "is the same for any cluster of %s",
+    "matches the uncached engine for any cluster of %s",
     (_, architecture) => {
       const what = (ofAllAges: boolean) => () =>
         ({ warmup: 100 * HOUR, horizon: 10_000 * HOUR, rto: HOUR, rtoFrom: "declaration", ofAllAges }) as const;
@@ -111,7 +114,7 @@ describe("the engine", () => {
     },
   );
 
-  it.each([10, 0.5])("goes on where its memory has grown: %s years", (years) => {
+  it.each([10, 0.5])("keeps working after its memory has grown: %s years", (years) => {
     const [model, what] = asked("what-a-minute-costs-a-shop.yaml");
     const engine = engineFor(0);
     const watched = { ...what(), horizon: years * YEAR };
@@ -122,7 +125,7 @@ describe("the engine", () => {
     expect(engineFor(0)).not.toBe(engine);
   });
 
-  it("draws what a simulation does that goes step by step", () => {
+  it("makes the same draws as the stepwise simulation", () => {
     const [model, what] = asked("five-services-one-spare.yaml");
     const { horizon } = what();
     const simulation = new Simulation(model, MASTER);
@@ -141,7 +144,7 @@ describe("the engine", () => {
     ["always", () => asked("five-services-one-spare.yaml")],
     ["when all is as at first", () => written(LARGE["a standby site"])],
     ["when the spare is the last node again", () => written("{architecture: n+1, nodes: 22}")],
-  ])("tells the same of each service without the renumbering of slots: %s", (_, question) => {
+  ])("gives the same per-service results without slot renumbering: %s", (_, question) => {
     const [model, what] = question();
     expect(model.renumbering).toBeDefined();
     const [one, other] = [model, { ...model, renumbering: undefined }].map((each) =>
@@ -150,7 +153,7 @@ describe("the engine", () => {
     holdAlike(one, other, 100_000);
   });
 
-  it("is the same once there is no room for more states", { tags: "deep" }, () => {
+  it("matches the uncached engine once the state cache is full", { tags: "deep" }, () => {
     const take = vi.spyOn(Memo.prototype, "take");
     expect(heldAgainstSlowTwin(...written("{architecture: active-active, nodes: 300}"), 5_000_000)).toBeLessThan(0.1);
     expect(take.mock.contexts[0].room).toBeLessThanOrEqual(0);
@@ -158,12 +161,16 @@ describe("the engine", () => {
   });
 
   const files = readdirSync("scenarios").filter((file) => file.endsWith(".yaml"));
-  it.each(files)("is the same in %s, whose parts keep all their state in the world", { tags: "deep" }, (file) => {
-    heldAgainstSlowTwin(...asked(file), 60_000);
-  });
+  it.each(files)(
+    "matches the uncached engine on %s, so its mechanisms keep all state in the world",
+    { tags: "deep" },
+    (file) => {
+      heldAgainstSlowTwin(...asked(file), 60_000);
+    },
+  );
 
   it.skipIf(process.platform !== "linux")(
-    "answers alike where a system has no room for WebAssembly",
+    "gives the same output if the system has no address space for WebAssembly",
     { tags: "deep" },
     () => {
       const [free, limited] = ["", "ulimit -v 4000000;"].map((limit) =>

@@ -32,7 +32,7 @@ function rows(model: Model, seed: string, what: Observation, replications: reado
   return new Map(replications.map((r) => [r, [...watch.replicate(r)]]));
 }
 
-/** Case L2 of the reference models, failing often, with laws that are not memoryless and one that takes no time. */
+/** Case L2 of the reference models with frequent failures, non-exponential distributions and one immediate activity. */
 function lively(changes: Partial<Plant> = {}): Plant {
   const { model, parameters } = cases.L2!;
   const plant = referencePlant(model, parameters);
@@ -92,14 +92,14 @@ describe("a replication", () => {
     expect(watch.durations()[Collected.OUTAGE].max).toBe(50 * HOUR);
   });
 
-  it("does not count an outage that was in progress when the long run began", () => {
+  it("does not count an outage that was in progress when the observation period began", () => {
     const [row] = rows(machine(lasting(80), lasting(50)), "s", observation(100, 100), [0]).values();
     expect(row![Column.LEVELS + DOWN]).toBe(30 * HOUR);
     expect(row![Column.OUTAGES]).toBe(0);
     expect(row![Column.MISSION_DOWN]).toBe(20 * HOUR);
   });
 
-  it("charges downtime to the year it falls in, also after years without any", () => {
+  it("attributes downtime to the year in which it falls, even after years without any", () => {
     const yearInHours = YEAR / HOUR;
     const model = machine(lasting(3.75 * yearInHours), lasting(0.5 * yearInHours));
     const watch = watchOf(model, "s", observation(6 * yearInHours));
@@ -115,31 +115,31 @@ describe("a replication", () => {
     ]);
   });
 
-  it("counts an outage of a shared service once, whatever its slots do", () => {
+  it("counts an outage of a shared service once, regardless of its slots", () => {
     const [row] = rows(clusterModel(lively({ hosting: "shared", need: 3 })), "s", observation(50_000), [0]).values();
     expect(row![Column.OUTAGES]).toBeGreaterThan(10);
     expect(row![Column.SERVICE_OUTAGES]).toBe(row![Column.OUTAGES]);
     expect(row![Column.SERVICE_SECONDS]).toBe(row![Column.OUTAGE_SECONDS]);
   });
 
-  it("throws when immediates go round for ever", () => {
+  it("throws on an endless loop of immediate activities", () => {
     const simulation = new Simulation(machine(immediate(), immediate()), masterKey("s"));
     expect(() => simulation.reset(0)).toThrow("a loop of immediate activities");
   });
 });
 
-describe("rows of replications", () => {
+describe("the rows of replications", () => {
   const model = clusterModel(lively());
   const what = observation(20_000);
   const numbers = Array.from({ length: 12 }, (_, r) => r);
   const expected = rows(model, "seed", what, numbers);
 
-  it("are the same twice for the same seed, and others for another", () => {
+  it("are identical for the same seed, and differ for another", () => {
     expect(rows(model, "seed", what, numbers)).toEqual(expected);
     expect(rows(model, "other", what, [0]).get(0)).not.toEqual(expected.get(0));
   });
 
-  it("do not depend on the order of the replications, nor on which others there are", () => {
+  it("do not depend on the order of the replications or on which others are run", () => {
     const orders = fc.shuffledSubarray(numbers, { minLength: 1 });
     fc.assert(
       fc.property(orders, (order) => {
@@ -149,7 +149,7 @@ describe("rows of replications", () => {
     );
   });
 
-  it("add up: up + degraded + down is the horizon", () => {
+  it("have up + degraded + down equal to the horizon", () => {
     const hosting = fc.constantFrom("each" as const, "shared" as const);
     const needs = fc.integer({ min: 1, max: 5 });
     fc.assert(
@@ -177,8 +177,8 @@ describe("rows of replications", () => {
   });
 });
 
-describe("a world survives copy and restore at any event", () => {
-  /** What happens in the next `steps`: when, and the world it leaves. */
+describe("a simulation can be snapshotted and restored at any event", () => {
+  /** Returns the time and the resulting world of each of the next `steps` steps. */
   function story(simulation: Simulation, steps: number): string[] {
     return Array.from({ length: steps }, () => {
       simulation.step();
@@ -219,7 +219,7 @@ describe("a world survives copy and restore at any event", () => {
   }
 });
 
-describe("simulated figures cover the exact ones", () => {
+describe("simulated metrics cover the exact values", () => {
   const WITHIN_99_9 = 3.29;
   const REPLICATIONS = 4000;
 

@@ -15,7 +15,7 @@ import { catalogue, problems, scenario } from "../../scenario/catalogue.js";
 
 const YEAR = 8766 * 3600;
 
-/** Money a year for what is bought, and its lines by name. */
+/** Returns a design's annual infrastructure cost, and a lookup of its lines by name. */
 function bought(text: string) {
   const fitted = designOf(scenario(text));
   if ("complaints" in fitted) throw new Error(fitted.complaints[0]?.message);
@@ -24,8 +24,8 @@ function bought(text: string) {
   return { sum: lines.reduce((sum, { perYear }) => sum + perYear, 0), line };
 }
 
-describe("what is paid for", () => {
-  it("a pair pays for a backup where its only place can be destroyed", () => {
+describe("infrastructure cost", () => {
+  it("a pair pays for a backup if its only site can be destroyed", () => {
     const site = (destroys) => `{name: a, kind: site, nodes: 2, life: 20y, repair: 3d, destroys: ${destroys}}`;
     const backup = (destroys) =>
       bought(`{architecture: active-passive, sites: [${site(destroys)}]}`).line("backupStorage");
@@ -43,24 +43,24 @@ describe("what is paid for", () => {
     },
   );
 
-  it("a contract is paid for each server, a spare on the shelf once", () => {
+  it("a contract is paid per server, and a spare on the shelf once", () => {
     const contract = (name: string) =>
       bought(`{architecture: n+1, nodes: 6, repairContract: ${name}}`).line(`repair contract ${name}`);
     expect(contract("four-hour")).toBe(6 * 1200);
     expect(contract("spare-on-shelf")).toBe(2400);
   });
 
-  it("a contract for a server 25 times as dear costs 25 times as much, unless one says what it costs", () => {
+  it("a contract costs 25 times as much for a server that costs 25 times as much, unless its price is given", () => {
     const contract = (prices: string) =>
       bought(`{architecture: active-passive, prices: {like: own-hardware, ${prices}}}`).line("contract four-hour");
     expect(contract("server: $300k")).toBeCloseTo(2 * 25 * 1200, 6);
     expect(contract("server: €300k, exchange: €2")).toBeCloseTo(2 * 12.5 * (2 * 1200), 6);
     expect(contract("server: $300k, four-hour: $9k/y")).toBeCloseTo(2 * 9000, 6);
-    // Servers that are there already.
+    // Servers that are already owned.
     expect(contract("server: $0")).toBeCloseTo(2 * 1200, 6);
   });
 
-  it("nobody is paid to repair a rented machine, which is replaced by another one", () => {
+  it("a rented machine has no repair contract cost, because it is replaced", () => {
     expect(bought("{architecture: active-passive, prices: cloud}").line("repair contract")).toBe(0);
     expect(scenario("{architecture: active-passive, prices: {like: cloud, instance: $1000/y}}").contract?.name).toBe(
       "cloud-replace",
@@ -68,7 +68,7 @@ describe("what is paid for", () => {
     expect(bought("{architecture: active-passive}").line("repair contract four-hour")).toBe(2 * 1200);
   });
 
-  it("a machine that is rented once it is needed is not paid for before", () => {
+  it("a machine that is rented on demand costs nothing until then", () => {
     const instances = (architecture: string) =>
       bought(`{architecture: ${architecture}, prices: cloud}`).line("instance");
     const all = instances("hot-standby");
@@ -76,7 +76,7 @@ describe("what is paid for", () => {
     expect(instances("warm-standby")).toBeCloseTo((3 * all) / 4, 6);
   });
 
-  it("software that is licensed where it serves is free on a standby", () => {
+  it("software licensed per serving node is free on a standby", () => {
     const licences = (architecture: string, nodes: number) =>
       bought(
         `{architecture: ${architecture}, nodes: ${nodes}, prices: {like: own-hardware, servingLicence: $1000/y}}`,
@@ -87,7 +87,7 @@ describe("what is paid for", () => {
     expect(licences("n+m", 7)).toBe(5000);
   });
 
-  it("a backup is paid for wherever something is restored from it", () => {
+  it("a backup is paid for whenever a recovery restores from it", () => {
     const backup = (more: string) =>
       bought(`architecture: active-passive\nneeds: {data: {size: 2TB}}\n${more}`).line("backupStorage");
     expect(backup("")).toBe(0);
@@ -96,12 +96,12 @@ describe("what is paid for", () => {
     expect(backup("corruption: {}\nstate: stateless")).toBe(0);
   });
 
-  it("writes are paid for on their way to other zones and regions, and backups by their size", () => {
+  it("writes to other zones and regions are charged as traffic, and backups by their size", () => {
     const places = (kind: string) =>
       `sites: [{name: a, kind: ${kind}, nodes: 1}, {name: b, kind: ${kind}, nodes: 1}, {name: c, kind: ${kind}, nodes: 1}]`;
     const data = "needs: {data: {size: 5TB, writeRate: 1MB/s}}";
     const quorum = (kind: string) => bought(`architecture: quorum\nnodes: 3\nprices: cloud\n${places(kind)}\n${data}`);
-    // $20 a terabyte, a megabyte a second, to two other places.
+    // $20 per terabyte, at one megabyte per second, to two other locations.
     const traffic = (20 * 2 * 1e6 * YEAR) / 1e12;
     expect(quorum("zone").line("crossZoneTraffic")).toBeCloseTo(traffic, 6);
     expect(quorum("region").line("crossRegionTraffic")).toBeCloseTo(traffic, 6);
@@ -116,14 +116,14 @@ describe("what is paid for", () => {
     ["one of each service", "n+1\nnodes: 6", 5],
     ["one at each site", "warm-standby\nnodes: 4\nsites: [{name: a, nodes: 2}, {name: b, nodes: 2}]", 2],
     ["none of a service that keeps no data", "active-active\nstate: stateless", 0],
-  ])("running copies of the data: %s", (_, design, copies) => {
+  ])("charges for the live copies of the data: %s", (_, design, copies) => {
     const { line } = bought(
       `architecture: ${design}\nprices: {like: cloud, dataStorage: $0.1/GB-month}\nneeds: {data: {size: 3TB}}`,
     );
     expect(line("dataStorage")).toBeCloseTo(copies * 3000 * 0.1 * 12, 6);
   });
 
-  it("a witness, a line to the second site, licences and support", () => {
+  it("charges for a witness, a WAN link to the second site, licenses and support", () => {
     const { line } = bought(`
 architecture: active-passive
 sites: [{name: a, nodes: 1}, {name: b, nodes: 1}]
@@ -134,7 +134,7 @@ prices: {like: own-hardware, siteLine: $500/month, witness: $10/month, softwareL
     expect(bought("architecture: active-passive").line("siteLine")).toBe(0);
   });
 
-  it("each rack but the first", () => {
+  it("charges for each rack after the first", () => {
     const racks = (...nodes: number[]) =>
       bought(`architecture: active-active
 sites: [${nodes.map((count, i) => `{name: r${i}, kind: rack, nodes: ${count}}`)}]`).line("rack");
@@ -147,16 +147,16 @@ sites: [${nodes.map((count, i) => `{name: r${i}, kind: rack, nodes: ${count}}`)}
     ["dataStorage: $3/acre-month", "is not a price"],
     ["four-hour: $900", "such as $500/y"],
     ["cloud-replace: $900/y", "unknown price; own-hardware has"],
-  ])("%s is refused", (price, sentence) => {
+  ])("rejects %s", (price, sentence) => {
     expect(problems(`architecture: single\nprices: {like: own-hardware, ${price}}`).join("\n")).toContain(sentence);
   });
 });
 
-describe("what an outage costs", () => {
+describe("downtime cost", () => {
   const perMinute = (cost: string) =>
     60 * scenario(`architecture: single\ndowntimeCost: ${cost}`).downtimeCost!.perSecond;
 
-  /** Of 8,766 hours a year 52 weeks of 40 h are worked and paid. */
+  /** Of 8,766 hours a year, 52 weeks of 40 h are worked and paid. */
   const atWork = 2080 / 8766;
 
   it.each([
@@ -181,16 +181,16 @@ describe("what an outage costs", () => {
     ["{after: {1h: $10/min, 60min: $50/min}}", "after.60min: is the same moment as 1h"],
     ["{flat: $10/min, after: {one hour: $50/min}}", "is not a duration"],
     ["{flat: $10/min, after: {1h: €50/min}}", "mixes USD and EUR"],
-  ])("%s is refused", (cost, sentence) => {
+  ])("rejects %s", (cost, sentence) => {
     expect(problems(`architecture: single\ndowntimeCost: ${cost}`).join("\n")).toContain(sentence);
   });
 });
 
-describe("what an outage costs the longer it lasts", () => {
+describe("a downtime cost that escalates", () => {
   const GROWING = "{flat: $100/min, after: {1h: $500/min, 1d: $2000/min}}";
   const cost = scenario(`architecture: single\ndowntimeCost: ${GROWING}`).downtimeCost!;
 
-  it("each second costs what is said of its hour", () => {
+  it("charges each second at the rate of its step", () => {
     const perSecond = (second: number) => (second < 3600 ? 100 : second < 86_400 ? 500 : 2000) / 60;
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 200_000 }), (seconds) => {
@@ -202,13 +202,14 @@ describe("what an outage costs the longer it lasts", () => {
     );
   });
 
-  it("may begin with nothing, and 0s is the beginning", () => {
+  it("can start at zero, and treats a step at 0s as the initial rate", () => {
     const read = (text: string) => scenario(`architecture: single\ndowntimeCost: ${text}`).downtimeCost!;
     expect(read("{after: {5min: $60/min}}")).toMatchObject({ perSecond: 0, later: [{ after: 300, perSecond: 1 }] });
     expect(read("{after: {1h: $120/min, 0s: $60/min}}")).toEqual(read("{flat: $60/min, after: {1h: $120/min}}"));
   });
 
-  // One that is repaired in 4 h, or taken over in as much: an outage costs the integral of its price at t, times e^(-t/4h).
+  // A service that is repaired or fails over in 4 h on average. An outage costs the integral of its price at t times
+  // e^(-t/4h).
   const failing = (architecture: string, repair: string, takeover: string) =>
     `architecture: ${architecture}
 node: {failures: {hardware: {life: {exponential: 996h}, detection: immediate, repair: ${repair}}}}
@@ -236,11 +237,11 @@ downtimeCost: ${GROWING}`;
     ["accelerated", "one", SINGLE],
     ["auto", "one", SINGLE],
     ["crude", "three", failing("n+1\nnodes: 4", "{exponential: 1s}", "{exponential: 4h}")],
-  ] as const)("is the integral over exponential outages, for each service its share: %s, %s", (method, _, text) => {
+  ] as const)("equals the integral over exponential outages, shared among the services: %s, %s", (method, _, text) => {
     expectNear(costOf(text, method).outage!);
   });
 
-  it("is the same to a plan", () => {
+  it("is the same in a plan", () => {
     const text = `${SINGLE}\nneeds: {constraints: {architectures: [single]}}`;
     const asked = readQuestion({ text, fileName: "x.yaml", catalogue, overrides: { environment: "none" } });
     if ("problems" in asked) throw new Error(asked.problems[0]?.message);
@@ -248,7 +249,7 @@ downtimeCost: ${GROWING}`;
     expectNear(priceOf(candidate!, newGauge().measure(candidate!), termsOf(asked)).outage);
   });
 
-  it("is unknown to the exact reading, which follows no outage", () => {
+  it("is unknown to the exact solver, which does not track individual outages", () => {
     const { outage } = costOf(SINGLE, "exact");
     expect(outage).toMatchObject({ mean: null, high: Number.POSITIVE_INFINITY });
     expect(outage!.low).toBeCloseTo(8.766 * 4 * 60 * 100, 3);

@@ -16,9 +16,10 @@ const LIFE = 996;
 const REPAIR = 4;
 
 /**
- * Probability that one that fails and is repaired at constant rates is down for more than a share x of so many hours. Let its state be drawn
- * anew, down with probability p, at the moments of a Poisson process of both rates together: that is the same chain. Of n such moments, k of the
- * n + 1 pieces between them are down, and their share is Beta(k, n + 1 − k), which is above x as often as less than k of n uniforms are below x.
+ * Returns the probability that a server with constant failure and repair rates is down for more than a share x of this
+ * many hours. By uniformization, redraw its state (down with probability p) at the events of a Poisson process with the
+ * sum of both rates. With n events, k of the n + 1 pieces are down, and their share is Beta(k, n + 1 − k), which
+ * exceeds x as often as fewer than k of n uniforms are below x.
  */
 function downForMore(x: number, hours: number): number {
   const p = REPAIR / (LIFE + REPAIR);
@@ -63,21 +64,21 @@ function expectNear({ low, high }: Estimate) {
   expect(high / low).toBeLessThan(1.3);
 }
 
-describe("what customers are paid back", () => {
-  it.each(["crude", "accelerated", "auto"] as const)("is what the law of downtime in a month says: %s", (method) => {
+describe("SLA credits", () => {
+  it.each(["crude", "accelerated", "auto"] as const)("match the distribution of monthly downtime: %s", (method) => {
     const { cost } = costOf(SINGLE, method);
     expectNear(cost.credits!);
     expect(cost.outage).toBeNull();
     expect(cost.total!.mean).toBeCloseTo(cost.infrastructure + cost.credits!.mean!, 6);
   });
 
-  it("adds to what the outages themselves cost", () => {
+  it("add to the cost of the outages themselves", () => {
     const { cost } = costOf(`${SINGLE}\ndowntimeCost: $100/h`, "auto");
     expect(cost.outage!.mean).toBeCloseTo(100 * 8.766 * REPAIR, 3);
     expect(cost.total!.mean).toBeCloseTo(cost.infrastructure + cost.outage!.mean! + cost.credits!.mean!, 6);
   });
 
-  it("is the same to a plan", () => {
+  it("are the same in a plan", () => {
     const text = `${SINGLE.replace(CREDIT, "")}\nneeds: {${CREDIT}, constraints: {architectures: [single]}}`;
     const asked = readQuestion({ text, fileName: "x.yaml", catalogue, overrides: { environment: "none" } });
     if ("problems" in asked) throw new Error(asked.problems[0]?.message);
@@ -85,14 +86,14 @@ describe("what customers are paid back", () => {
     expectNear(priceOf(candidate!, newGauge().measure(candidate!), termsOf(asked)).credits!);
   });
 
-  it("is unknown to the exact reading, which says so", () => {
+  it("are unknown to the exact solver, which says so", () => {
     const { cost, notes } = costOf(SINGLE, "exact");
     expect(cost.credits).toMatchObject({ mean: null, high: Number.POSITIVE_INFINITY });
     expect(notes.join("\n")).toContain("need a simulation, and so does what customers are paid back");
   });
 
   it.each(["crude", "accelerated", "auto"] as const)(
-    "is the same where the server is all there is of a stack: %s",
+    "are the same for a stack that consists of that one server: %s",
     (method) => {
       const text = SINGLE.replace("architecture: single", "stack: {services: {web: {architecture: single}}}");
       const question = stackIn(text.replace("state: stateless\n", ""));
@@ -100,13 +101,14 @@ describe("what customers are paid back", () => {
     },
   );
 
-  it("is bounded by all the months that an outage nobody has seen might last", () => {
+  it("are bounded by the months that an unobserved outage might last", () => {
     const [fee, years] = [40_000, 10 * 20];
     const never = SINGLE.replace("996h", "1000000000y").replace("{exponential: 4h}", "{exponential: 2922h}");
     const found = designOf(scenario(never));
     if ("complaints" in found) throw new Error(found.complaints[0]?.message);
     const { cost } = answer(found.scenario, found.design, { ...DEFAULT_ASK, method: "crude", replications: 20 });
-    // Four months on average, so twelve at worst, and thirteen where it does not begin with one: but for rounding, all of them in full.
+    // The outage lasts four months on average, so twelve at worst, and touches thirteen unless it starts with one. All
+    // are credited in full, apart from rounding.
     const outages = -Math.log(0.05) / years;
     expect(cost.credits!.mean).toBeNull();
     expect(cost.credits!.high / (outages * 13 * fee)).toBeCloseTo(1, 1);
@@ -123,7 +125,7 @@ describe("what customers are paid back", () => {
     ["{fee: $40k, below: {99%: 10%}}", "is not a sum of money per time"],
     ["{fee: €1/month, below: {99%: 10%}}", "is in EUR, but the prices are in USD"],
     ["10%", "must be a block of keys"],
-  ])("%s is refused", (credit, sentence) => {
+  ])("rejects %s", (credit, sentence) => {
     expect(problems(`architecture: single\nslaCredit: ${credit}`).join("\n")).toContain(sentence);
   });
 });

@@ -7,15 +7,15 @@ import { playDrill } from "../../../src/study/drill/drill.js";
 import { protocolOf } from "../../platforms/protocolOf.js";
 import { scenario } from "../../scenario/catalogue.js";
 
-/** Plays the drill of a scenario's text. */
+/** Runs the drill of a scenario's text. */
 function played(text: string) {
   const asked = scenario(text);
   if (!asked.drill) throw new Error("no drill");
   return playDrill(asked, asked.drill);
 }
 
-describe("a drill", () => {
-  it("of a farewell in VRRP takes the skew, (256 − 100)/256 s, every time", () => {
+describe("a platform drill", () => {
+  it("of a graceful VRRP stop always takes the skew, (256 − 100)/256 s", () => {
     const result = played("drill: {platform: keepalived, fault: stop, trials: 500}");
     const { p5, p50, mean, max, count } = result.timeToRecover;
     expect([p5, p50, mean].map((estimate) => estimate.mean)).toEqual([0.609375, 0.609375, 0.609375]);
@@ -36,7 +36,7 @@ describe("a drill", () => {
     expect(result.trials).toEqual({ count: 500, ttd, ttr, ttrClients });
   });
 
-  it("tells when clients are back: an attempt each 10 s after the skew, U(0, 10 s)", () => {
+  it("reports client recovery: with a retry every 10 s, U(0, 10 s) after the skew", () => {
     const level = 0.999;
     const asked = scenario(
       "drill: {platform: keepalived, fault: stop, trials: 5000, settings: {clients: {retry: 10s}}}",
@@ -51,7 +51,7 @@ describe("a drill", () => {
     }
   });
 
-  it("holds the objective against the clients, and against the service only when told", () => {
+  it("judges the RTO at the clients by default, and at the server only on request", () => {
     const text = (at: string) =>
       `drill: {platform: keepalived, fault: stop, settings: {clients: {retry: 10s}}}\nobjectives: {rto: 1s${at}}`;
     const byClients = played(text(""));
@@ -67,7 +67,7 @@ describe("a drill", () => {
     expect(played("drill: {platform: keepalived, fault: stop, trials: 9}").rto).toBeNull();
   });
 
-  it("of a crash covers the quantiles of the law: 2 s + skew + U(0, 1 s)", () => {
+  it("of a crash covers the quantiles of 2 s + skew + U(0, 1 s)", () => {
     const level = 0.999;
     const asked = scenario("drill: {platform: keepalived, fault: kill, trials: 5000}");
     const { timeToRecover } = playDrill(asked, asked.drill!, level);
@@ -79,7 +79,7 @@ describe("a drill", () => {
     }
   });
 
-  it("counts what is never found apart, and never as quick", () => {
+  it("counts undetected faults separately, and never as fast", () => {
     const never = played("drill: {platform: haproxy, fault: freeze, trials: 20, thresholds: [ttr max < 100y]}");
     expect(never).toMatchObject({ notDetected: 20, notRecovered: 20, passed: false, histogram: [] });
     expect(never.timeToRecover.p50.mean).toBe(Number.POSITIVE_INFINITY);
@@ -88,12 +88,12 @@ describe("a drill", () => {
     expect(never.timeline.map(({ what }) => what)).toEqual(["fault"]);
   });
 
-  it("detects a master that nobody may replace, and says that it never came back", () => {
+  it("detects a failed master that cannot be replaced, and reports that it never recovered", () => {
     const text = "drill: {platform: sentinel, fault: partition, settings: {quorum: 3, downAfter: 1s}, trials: 20}";
     expect(played(text)).toMatchObject({ notDetected: 0, notRecovered: 20 });
   });
 
-  it("judges the objective and every threshold, < and <= as written", () => {
+  it("judges the objective and every threshold, distinguishing < from <=", () => {
     const limits = ["ttr max < 609.375ms", "ttr max <= 609.375ms", "ttd mean < 1s"];
     const text =
       `drill: {platform: keepalived, fault: stop, trials: 9, thresholds: [${limits}]}\nobjectives: {rto: 1s}`.replace(
@@ -119,7 +119,7 @@ describe("a drill", () => {
     expect(notes).toContain("objectives.availability is not judged by a drill");
   });
 
-  it("is the same for the same seed, and another for another; more trials begin with the same ones", () => {
+  it("is reproducible by seed, and more trials start with the same ones", () => {
     const of = (seed: string, trials = 50) =>
       played(`drill: {platform: etcd, fault: kill, trials: ${trials}}\nseed: ${seed}`);
     expect(of("a")).toEqual(of("a"));
@@ -127,7 +127,7 @@ describe("a drill", () => {
     expect(of("a", 100).timeToRecover.max).toBeGreaterThanOrEqual(of("a").timeToRecover.max);
   });
 
-  it.each(Object.keys(PLATFORMS) as Platform[])("of %s has every fault detected no later than restored", (platform) => {
+  it.each(Object.keys(PLATFORMS) as Platform[])("of %s detects every fault no later than it recovers", (platform) => {
     for (const fault of protocolOf(platform).faults) {
       const { faults } = played(`drill: {platform: ${platform}, fault: ${fault}, trials: 100}`);
       const [{ at, detectedAfter, recoveredAfter }] = faults;
@@ -141,7 +141,7 @@ describe("a drill", () => {
 describe("a histogram", () => {
   const durations = fc.array(fc.double({ min: 0, max: 1e4, noNaN: true }), { minLength: 1, maxLength: 200 });
 
-  it("has every finite duration in exactly one of at most so many equal bins", () => {
+  it("puts every finite duration in exactly one of a limited number of equal bins", () => {
     fc.assert(
       fc.property(durations, fc.integer({ min: 2, max: 30 }), (some, most) => {
         const sorted = Float64Array.from(some).sort();

@@ -6,7 +6,7 @@ import { playExperiment } from "../../../src/study/drill/experiment.js";
 import { criticalDistance, twoSampleDistance } from "../../cluster/detectors/kolmogorov.js";
 import { scenario } from "../../scenario/catalogue.js";
 
-/** Plays the experiment of a scenario's text. */
+/** Runs the experiment of a scenario's text. */
 function played(text: string): ExperimentResult {
   const asked = scenario(text);
   const fitted = designOf(asked);
@@ -18,8 +18,8 @@ const pair = "architecture: active-passive\nnodes: 2\ncoverage: 100%\ntakeover: 
 const pool = "architecture: active-active\nnodes: 4\ntakeover: 5s\ndetection: 3s\nservice: {need: 1}\n";
 const experiment = (faults: string, more = "") => `experiment: {faults: [${faults}], lasts: 10min${more}}\n`;
 
-describe("an experiment", () => {
-  it("on a pair takes detection and takeover, and all requests of that time fail", () => {
+describe("a chaos experiment", () => {
+  it("on a pair fails all requests during detection and failover", () => {
     const result = played(pair + experiment("{at: 1min, kind: shutdown, target: primary, for: 2min}"));
     expect(result.faults).toEqual([
       { at: 60, kind: "shutdown", target: "node-1", detectedAfter: 3, recoveredAfter: 8 },
@@ -34,14 +34,14 @@ describe("an experiment", () => {
     ]);
   });
 
-  it("on a pool loses the share sent to a dead node until that is seen", () => {
+  it("on a pool loses the share of requests sent to a dead node until it is detected", () => {
     const result = played(pool + experiment("{at: 1min, kind: shutdown, target: node-2, for: 2min}"));
     expect(result.errorRate.mean).toBeCloseTo((0.25 * 3) / 600, 12);
     expect(result.availability.mean).toBe(1);
     expect(result.faults).toMatchObject([{ target: "node-2", detectedAfter: 3, recoveredAfter: 3 }]);
   });
 
-  it("tells the kinds of fault apart by how they are found", () => {
+  it("detects each kind of fault in its own way", () => {
     const beats = pair.replace("3s", "{heartbeat: {every: 1s, misses: 3}}");
     const detected = (kind: string, text = beats) =>
       played(text + experiment(`{at: 1min, kind: ${kind}, target: primary, for: 2min}`)).faults[0]!.detectedAfter!;
@@ -60,26 +60,26 @@ describe("an experiment", () => {
     ).not.toContain("missed");
   });
 
-  it("that is lifted before anyone notices moves nothing", () => {
+  it("causes no failover if the fault ends before it is detected", () => {
     const result = played(pair + experiment("{at: 1min, kind: freeze, target: primary, for: 1s}"));
     expect(result.faults).toMatchObject([{ detectedAfter: null, recoveredAfter: 1 }]);
     expect(result.notDetected).toBe(1);
     expect(result.timeline.map(({ what }) => what)).toEqual(["fault", "service", "over", "restored", "service"]);
   });
 
-  it("hits a takeover in the middle, which begins again", () => {
+  it("restarts a failover that a second fault interrupts", () => {
     const both =
       "{at: 1min, kind: shutdown, target: node-1, for: 2min}, {at: 65s, kind: freeze, target: node-2, for: 1s}";
     expect(played(pair + experiment(both)).faults).toMatchObject([{ recoveredAfter: 11 }, { recoveredAfter: 0 }]);
   });
 
-  it("without `for` is repaired as the scenario repairs it", () => {
+  it("repairs a fault without `for` as the scenario specifies", () => {
     const text = `${pair}crews: 1\nnode: {failures: {hardware: {life: 5y, repair: 90s}}}\n`;
     const { timeline } = played(text + experiment("{at: 1min, kind: shutdown, target: primary}"));
     expect(timeline.find(({ what }) => what === "back")).toMatchObject({ at: 153, subject: "node-1" });
   });
 
-  it("of a zone takes all its nodes, and of all nodes takes the service for as long as it lasts", () => {
+  it("takes down all nodes of a zone, and the service for as long as a fault on all nodes lasts", () => {
     const zones = ", zones: {a: [node-1, node-2], b: [node-3, node-4]}";
     const zone = played(pool + experiment('{at: 1min, kind: zoneDown, target: "zone:b", for: 1min}', zones));
     expect(zone.faults[0]).toMatchObject({ target: "node-3, node-4", recoveredAfter: 3 });
@@ -99,13 +99,13 @@ describe("an experiment", () => {
     expect(all.faults[0]!.recoveredAfter).toBe(65);
   });
 
-  it("strikes again after its period, and each time somebody else may be hit", () => {
+  it("repeats a periodic fault, possibly on a different node each time", () => {
     const result = played(pool + experiment("{at: 10s, kind: freeze, target: one, for: 20s, every: 1min}"));
     expect(result.faults.map(({ at }) => at)).toEqual([10, 70, 130, 190, 250, 310, 370, 430, 490, 550]);
     expect(new Set(result.faults.map(({ target }) => target)).size).toBeGreaterThan(1);
   });
 
-  it("plays trials whose first is the one told, and gives the laws they come from", () => {
+  it("reports the timeline of the first trial, and the distributions over all trials", () => {
     const beats = pair.replace("3s", "{heartbeat: {every: 1s, misses: 3}}");
     const text = beats + experiment("{at: 1min, kind: shutdown, target: primary, for: 2min}", ", trials: 600");
     const many = played(text);
@@ -124,7 +124,7 @@ describe("an experiment", () => {
     expect(Math.abs(many.errorRate.mean! - 7.5 / 600)).toBeLessThan(4 * (0.289 / Math.sqrt(600) / 600));
   });
 
-  it("plays a heartbeat detector beat by beat as its law kH − U(0, H) says", () => {
+  it("simulates individual heartbeats in agreement with the distribution kH − U(0, H)", () => {
     const delays = (detection: string, seed: string) => {
       const faults = "{at: 20s, kind: shutdown, target: primary, for: 20s, every: {uniform: [40s, 90s]}}";
       const text = `${pair.replace("3s", detection)}seed: ${seed}\nexperiment: {faults: [${faults}], lasts: 20h}\n`;
@@ -136,7 +136,7 @@ describe("an experiment", () => {
     expect(twoSampleDistance(beats, law)).toBeLessThan(criticalDistance(beats.length, law.length));
   });
 
-  it("that only loses heartbeats makes a living node look dead, and it comes back", () => {
+  it("that only drops heartbeats makes a live node look dead, after which it returns", () => {
     const beats = pair.replace("3s", "{heartbeat: {every: 1s, misses: 3}}");
     const { timeline } = played(beats + experiment("{at: 1min, kind: loss, target: primary, share: 100%, for: 10s}"));
     const whats = timeline
@@ -150,13 +150,13 @@ describe("an experiment", () => {
   it.each([
     ["1999ms", false],
     ["2001ms", true],
-  ])("that delays heartbeats by %s: suspected %s, as (k − 1)H = 2 s may pass", (by, suspected) => {
+  ])("that delays heartbeats by %s: suspected %s, since (k − 1)H = 2 s is tolerated", (by, suspected) => {
     const beats = pair.replace("3s", "{heartbeat: {every: 1s, misses: 3}}");
     const { timeline } = played(beats + experiment(`{at: 1min, kind: latency, target: primary, by: ${by}, for: 1min}`));
     expect(timeline.some(({ what }) => what === "declared")).toBe(suspected);
   });
 
-  it("says what requests take before, meanwhile and after: M/M/1 of the node that serves", () => {
+  it("reports latency before, during and after a fault, as an M/M/1 queue on the serving node", () => {
     const load = "service: {demand: 30/s, capacityPerNode: 50/s}\n";
     const slow = played(pair + load + experiment("{at: 1min, kind: slow, target: primary, speed: 80%, for: 1min}"));
     const spans = slow.requests.map(({ from, to, latency }) => [from, to, latency!.mean]);
@@ -170,18 +170,18 @@ describe("an experiment", () => {
     expect(slow.errorRate.mean).toBe(0);
   });
 
-  it("piles up what two nodes cannot carry of the load of three", () => {
+  it("builds a backlog when two nodes cannot carry the load of three", () => {
     const load = "service: {demand: 140/s, capacityPerNode: 50/s, minimum: 50%}\n";
     const text = `${pool.replace("service: {need: 1}\n", load).replace("4", "3")}${experiment("{at: 1min, kind: stop, target: one, for: 1min}")}`;
     const { requests, errorRate, faults } = played(text);
-    // 40 a second too many for a minute and a takeover, then 10 a second to spare.
+    // The excess is 40 requests a second for a minute plus a failover; then 10 a second are spare.
     expect(requests.find(({ to }) => to === 125)!.queued).toBeCloseTo(2600, 6);
     expect(requests.find(({ from, queued }) => from >= 125 && queued < 1e-6)!.to).toBeCloseTo(385, 6);
     expect(errorRate.mean).toBeCloseTo(0, 12);
     expect(faults[0]!.recoveredAfter).toBe(65);
   });
 
-  it("is judged by its thresholds, and by its steady state", () => {
+  it("is judged by its thresholds and its steady state", () => {
     const text = `${pair}${experiment("{at: 1min, kind: shutdown, target: primary, for: 2min}", ", steadyState: [errorRate == 0, availability == 100%], thresholds: [ttr < 9s, ttr < 8s, errorRate < 2%, dataLoss == 0]")}objectives: {rto: 30s}\n`;
     const { thresholds, steadyState, passed } = played(text);
     expect(thresholds.map(({ expression, value, passed }) => [expression, Number(value.toFixed(4)), passed])).toEqual([
@@ -195,14 +195,14 @@ describe("an experiment", () => {
     expect(passed).toBe(false);
   });
 
-  it("with no node left says so instead of passing", () => {
+  it("fails instead of passing when no node is left", () => {
     const result = played(pair + experiment("{at: 1min, kind: shutdown, target: all}", ", thresholds: [ttr < 1min]"));
     expect(result.faults[0]!.recoveredAfter).toBeGreaterThan(60);
     expect(result.passed).toBe(false);
   });
 });
 
-describe("laws of experiments", () => {
+describe("properties of experiments", () => {
   const kinds = ["kill", "shutdown", "stop", "freeze", "storageDisconnect", "slow", "latency", "loss"] as const;
   const needs = { slow: ", speed: 40%", latency: ", by: 3s", loss: ", share: 60%" } as Record<string, string>;
   const targets = ["one", "primary", "primaries", "spare", "spares", "minority", "majority", "all"];
@@ -230,7 +230,7 @@ describe("laws of experiments", () => {
     seed: fc.nat(1e6),
   });
 
-  it("whatever strikes, in the end every node is back, and figures are what they can be", () => {
+  it("after any faults, every node recovers and all metrics are in range", () => {
     fc.assert(
       fc.property(cases, ({ design, faults, seed }) => {
         const text = `architecture: ${design}\ntakeover: 5s\ncoverage: 100%\nseed: ${seed}\nservice: {demand: 40/s, capacityPerNode: 50/s}\nexperiment: {faults: [${faults}], lasts: 10min}\n`;
@@ -259,27 +259,27 @@ describe("partitions", () => {
   const cut = (target: string, more = "") =>
     experiment(`{at: 1min, kind: partition, target: ${target}, for: 1min}`, more);
 
-  it("with quorum move the service to the majority: stop, then takeover, and never two writers", () => {
+  it("with a quorum move the service to the majority, and never have two writers", () => {
     const { faults, splitBrainSeconds, errorRate } = played(three + cut("primary", ", thresholds: [splitBrain == 0s]"));
-    // Seen after 3 s; the takeover of 5 s begins at once, the old node stops 1 s later.
+    // Detection takes 3 s. The failover of 5 s starts at once, and the old node stops 1 s later.
     expect(faults).toMatchObject([{ target: "node-1", detectedAfter: 3, recoveredAfter: 8 }]);
     expect(errorRate.mean).toBeCloseTo(4 / 600, 12);
     expect(splitBrainSeconds).toBe(0);
   });
 
-  it("without quorum and fencing leave two nodes writing apart, which counts as lost data", () => {
+  it("without quorum and fencing leave two writers, which counts as data loss", () => {
     const { splitBrainSeconds, dataLossSeconds, passed } = played(
       pair + cut("primary", ", thresholds: [splitBrain == 0s]"),
     );
-    // From 60 + 3 + 5 s until the heal is seen at 120 + 3 s.
+    // From 60 + 3 + 5 s until the healed network is detected at 120 + 3 s.
     expect([splitBrainSeconds, dataLossSeconds, passed]).toEqual([55, 55, false]);
   });
 
-  it("of a standby from the others take nothing", () => {
+  it("that cut off a standby cause no downtime", () => {
     expect(played(three + cut("node-3")).faults).toMatchObject([{ detectedAfter: 3, recoveredAfter: 0 }]);
   });
 
-  it("with quorum and reliable fencing never have two writers, whatever else strikes", () => {
+  it("with a quorum and reliable fencing never have two writers, whatever other faults occur", () => {
     const fault = fc
       .record({
         kind: fc.constantFrom("partition", "freeze", "shutdown", "kill"),

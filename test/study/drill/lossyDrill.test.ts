@@ -3,7 +3,10 @@ import { designOf } from "../../../src/study/answer.js";
 import { playExperiment } from "../../../src/study/drill/experiment.js";
 import { scenario } from "../../scenario/catalogue.js";
 
-/** How soon a lost server was declared in many playings, heartbeat by heartbeat, and the law the years use. */
+/**
+ * Returns the detection times of a lost server over many trials with individual heartbeats, and the distribution that
+ * long-run simulations use.
+ */
 function detections(network: string, misses: number) {
   const read = scenario(
     "architecture: active-passive\nnodes: 3\nquorum: majority\ntakeover: 5s\n" +
@@ -16,7 +19,7 @@ function detections(network: string, misses: number) {
   return { played: timeToDetect!, law: read.spec.classes[0]!.modes[0]!.detection };
 }
 
-describe("a crash on a network that loses and delays heartbeats, played beat by beat and as a law", () => {
+describe("on a network that loses and delays heartbeats, simulated detection matches its distribution", () => {
   it.each([
     ["loss: 0%", 3, 2.5],
     ["loss: 20%", 4, undefined],
@@ -27,12 +30,12 @@ describe("a crash on a network that loses and delays heartbeats, played beat by 
   ])("%s, %i misses", (network, misses, mean) => {
     const { played, law } = detections(network, misses);
     if (mean !== undefined) expect(law.mean).toBeCloseTo(mean, 12);
-    // Where many are lost a node may be taken for dead when it crashes: those are declared at once, and are few.
+    // With heavy loss a node may already be suspected when it crashes. Those few cases are detected at once.
     expect(Math.abs(played.mean.mean! - law.mean)).toBeLessThan(3.5 * Math.sqrt(law.variance / 400) + 0.02);
     expect(Math.abs(played.p50.mean! - law.inverseHazard(Math.LN2))).toBeLessThan(0.2);
   });
 
-  it("the mean is (misses − losses in a row − ½) periods and the latency: 3.3893 s for a tenth lost, four missed", () => {
+  it("the mean is (misses − consecutive losses − ½) periods plus the latency: 3.3893 s for 10% loss and four misses", () => {
     const { spec } = scenario(
       "architecture: active-passive\nnodes: 2\ndetection: {heartbeat: {every: 1s, misses: 4}}\nnetwork: {loss: 10%, latency: 5ms, jitter: 1ms}\n",
     );
@@ -41,7 +44,7 @@ describe("a crash on a network that loses and delays heartbeats, played beat by 
     }
   });
 
-  it("on redundant rings only what all of them lose counts", () => {
+  it("with redundant rings, a heartbeat is lost only if all rings lose it", () => {
     const text = (network: string) =>
       `architecture: active-passive\nnodes: 2\ndetection: {heartbeat: {every: 1s, misses: 3}}\nnetwork: {${network}}\n`;
     const one = scenario(text("loss: 1%")).spec.network!.suspicion!;

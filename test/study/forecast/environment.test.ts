@@ -22,7 +22,7 @@ const minutesOf = (
 ) => (result.forecast!.causes.find((one) => one.cause === cause)?.downtimePerYear ?? 0) / MINUTE;
 
 describe("the production forecast", () => {
-  it("leaves every other result as it is without an environment", () => {
+  it("leaves all other results as they are without an environment", () => {
     for (const architecture of ["n+1", "active-passive"]) {
       const { forecast, ...rest } = simulate({ architecture }, {}, BRIEFLY);
       expect(forecast).toMatchObject({ environment: "datacenter", isModeled: false });
@@ -39,7 +39,7 @@ describe("the production forecast", () => {
     expect(forecast!.availability.low).toBeCloseTo(1 - forecast!.downtimePerYear.high / YEAR, 12);
   });
 
-  it("widens only what rests on presets", () => {
+  it("widens only the part that is based on presets", () => {
     const { low, mean, high } = solve({ ...SINGLE, prices: "cloud" }).forecast!.downtimePerYear;
     expect((mean - 3600) / (low - 3600)).toBeCloseTo(15, 0);
     expect((high - 3600) / (mean - 3600)).toBeCloseTo(15, 0);
@@ -48,7 +48,7 @@ describe("the production forecast", () => {
   it.each([
     ["one node", SINGLE],
     ["five services with a spare", { architecture: "n+1", nodes: 6, ...SIMPLE }],
-  ])("agrees with the simulation and the solution of the environment: %s", (_, scenario) => {
+  ])("agrees with the simulation and the exact solution of the environment: %s", (_, scenario) => {
     const { forecast } = solve({ ...scenario, prices: "cloud" });
     const modeled = { ...scenario, environment: "cloud", horizon: "100y" };
     const solved = solve(modeled);
@@ -130,7 +130,7 @@ describe("an environment", () => {
     expect(listCauses({ ...SINGLE, storage: { kind: "raid" } })).not.toContain("storage");
   });
 
-  it("counts in the verdicts, unless the RTO covers the cluster only", () => {
+  it("counts in the verdicts, unless the RTO covers only the cluster", () => {
     const verdicts = (covers: string) =>
       simulate(
         {
@@ -146,7 +146,7 @@ describe("an environment", () => {
     expect(verdicts("cluster")).toEqual(["missed", "met"]);
   });
 
-  it("surrounds a stack once", () => {
+  it("applies once to a whole stack", () => {
     const tier = { ...SINGLE, state: "stateless" };
     const app = { prices: "cloud", stack: { services: { web: { ...tier, dependsOn: ["db"] }, db: tier } } };
     const forecast = stack(app, {}, { method: "exact" }).forecast!;
@@ -161,7 +161,7 @@ describe("an environment", () => {
   });
 });
 
-describe("how a team works", () => {
+describe("a team's way of working", () => {
   const changes = { deploys: "20/month", failureRate: "5%", rollout: "canary", rollback: "10min" };
 
   it.each([undefined, "none", "cloud"])("adds its bad releases once, with the environment %s", (environment) => {
@@ -171,7 +171,7 @@ describe("how a team works", () => {
     if (forecast) expect(minutesOf({ forecast }, "release") / (12 * 0.2 * 40)).toBeCloseTo(1, 2);
   });
 
-  it("shortens and prevents outages by its practices", () => {
+  it("shortens and prevents outages through its practices", () => {
     const result = solve({ ...SINGLE, changes, practices: ["on-call", "overload-protection", "dependency-fallbacks"] });
     expect(minutesOf(result, "configuration")).toBeCloseTo(0.8 * 0.2 * (5 + 10), 1);
     expect(minutesOf(result, "overload")).toBeCloseTo(0.6 * 0.2 * (5 + 20), 1);
@@ -184,14 +184,14 @@ describe("how a team works", () => {
     expect(minutesOf(simulate(careful, {}, BRIEFLY), "release")).toBe(0);
   });
 
-  it("reads how often it deploys as people write it", () => {
+  it("accepts deployment frequencies in everyday notation", () => {
     const releases = (deploys: string) => minutesOf(solve({ ...SINGLE, changes: { deploys } }), "release");
     for (const deploys of ["daily", "7 deploys a week", "1 release/day"])
       expect(releases(deploys)).toBeCloseTo(releases("1/d"), 6);
     expect(check({ ...SINGLE, changes: { deploys: "20/m" } })).toMatchObject([{ suggestion: "20/month" }]);
   });
 
-  it("refuses releases that are described twice", () => {
+  it("rejects releases that are described twice", () => {
     expect(check({ ...SINGLE, changes, disruptions: [{ kind: "release" }] })).toMatchObject([
       { path: "disruptions[0].kind", message: expect.stringContaining("count twice") },
     ]);

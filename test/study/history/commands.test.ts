@@ -14,14 +14,14 @@ const held = async (scenario: string, history?: string) =>
   JSON.parse((await run("solve s.yaml --history h.csv --json", scenario, history)).stdout).history;
 const causesOf = ({ leftOut }: { leftOut: { cause: string }[] }) => leftOut.map(({ cause }) => cause);
 
-it("fit prints what the library finds, and draws it", async () => {
+it("fit prints the library's result and draws its chart", async () => {
   const { stdout, files } = await run("fit h.csv --json --chart m.vl.json");
   expect(JSON.parse(stdout)).toEqual(fitted({ "h.csv": OUTAGES }));
   expect(files).toContain("m.vl.json");
   expect((await run("fit h.csv")).stdout).toContain(fitted(OUTAGES).scenario);
 });
 
-it("says what the model leaves out, and whether chance explains the rest", async () => {
+it("reports the causes that the model lacks, and whether chance explains the rest", async () => {
   const { code, stdout } = await run("solve s.yaml --history h.csv");
   expect(code).toBe(0);
   expect(stdout.replace(/\s+/g, " ")).toMatch(
@@ -30,7 +30,7 @@ it("says what the model leaves out, and whether chance explains the rest", async
   expect((await held(server("2d").replace("50d", "10d"))).had.verdict).toBe("better");
 });
 
-it("knows every cause as left out of a bare cluster, and none that it has", async () => {
+it("lists every cause as missing from a bare cluster, but none that the model has", async () => {
   const words = [
     "cert",
     "deploy",
@@ -54,7 +54,7 @@ it("knows every cause as left out of a bare cluster, and none that it has", asyn
   ]);
 });
 
-it("counts planned work where the model has some", async () => {
+it("counts planned work if the model has some", async () => {
   expect(
     (await held(`${server()}maintenance: [{kind: patching, every: {exponential: 30d}, takes: {exponential: 10min}}]`))
       .had.outages,
@@ -71,7 +71,7 @@ it.each([
   ["fit h.csv --since yesterday", '--since: "yesterday" is no day'],
   ["fit h.csv --since 2025-01-01", "from 2024-01-09 to 2024-12-11"],
   ["fit h.csv --service web", 'has no service "web"'],
-])("refuses %s", async (words, why) => {
+])("rejects %s", async (words, why) => {
   const { code, stdout, stderr } = await run(words);
   expect(stdout + stderr).toContain(why);
   expect(code).toBe(2);

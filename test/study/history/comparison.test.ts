@@ -11,7 +11,7 @@ node: {failures: {any: {life: 50d, repair: {exponential: 5min}, detection: immed
 `;
 const EXACT = { method: "exact" } as const;
 
-/** A record of so many years, with evenly spaced outages of one length. */
+/** Writes a record of this many years, with evenly spaced outages of one length. */
 function writeRecord(years: number, perYear: number, length: number) {
   const starts = Array.from({ length: years * perYear }, (_, i) => START + ((i + 0.5) * YEAR) / perYear);
   const text = ["start,end", ...starts.map((from) => `${from},${from + length}`)].join("\n");
@@ -20,14 +20,14 @@ function writeRecord(years: number, perYear: number, length: number) {
 const compare = (scenario: string, ...record: Parameters<typeof writeRecord>) =>
   compareWithHistory(scenario, ...writeRecord(...record), EXACT) as Result & Required<Pick<Result, "history">>;
 
-describe("a model beside a history", () => {
-  it("allows for drift, and still tells a record that is far off", () => {
+describe("a model compared with a history", () => {
+  it("allows for drift, and still flags a record that is far off", () => {
     // The model has 73 outages of 5 minutes in ten years, give or take a sixth by chance alone.
     const verdicts = [15, 150, 900, 6000].map((length) => compare(SERVER, 10, 7, length).history.had.verdict);
     expect(verdicts).toEqual(["better", "within chance", "within chance", "worse"]);
   });
 
-  it("has the record's own forecast, and the production forecast unless there is no environment", () => {
+  it("includes the record's own forecast, and the production forecast if there is an environment", () => {
     const { history, forecast } = compare(SERVER, 1, 10, HOUR);
     const [text, options] = writeRecord(1, 10, HOUR);
     expect(history.forecast).toEqual(fitHistory(text, { ...options, forecast: "1y" }).forecast);
@@ -43,7 +43,7 @@ describe("a model beside a history", () => {
     expect(history.leftOut.map(({ cause }) => cause)).toEqual(["certificates"]);
   });
 
-  it("prints them, with the lines that the library gives", async () => {
+  it("prints the forecasts, with the scenario lines that the library returns", async () => {
     const [text, { since, until }] = writeRecord(1, 10, HOUR);
     const words = ["solve", "s.yaml", "--history", "h.csv", "--since", since, "--until", until];
     const { stdout } = await hasim(words, { "s.yaml": SERVER, "h.csv": text });
@@ -57,7 +57,7 @@ describe("the environment updated by a record", () => {
     [20, 3 * HOUR],
     [1, HOUR],
     [0, 0],
-  ])("lies between the presets and %d outages a year of %d s, nearer to a longer record", (perYear, length) => {
+  ])("lies between the presets and %d outages a year of %d s, closer to a longer record", (perYear, length) => {
     const [short, long] = [1, 20].map((years) => compare(SERVER, years, perYear, length));
     const [typical, recorded] = [short.forecast!.downtimePerYear.mean, perYear * length];
     const [afterOne, afterTwenty] = [short, long].map(
@@ -82,7 +82,7 @@ describe("the environment updated by a record", () => {
     },
   );
 
-  it("is offered for a stack too", async () => {
+  it("is also offered for a stack", async () => {
     const stack = "stack: {services: {web: {architecture: single}}}\n";
     const [text, { since, until }] = writeRecord(2, 15, 2 * HOUR);
     const solve = async (scenario: string) => {
@@ -99,7 +99,7 @@ describe("the environment updated by a record", () => {
     expect(downtimePerYear / (10 * HOUR)).toBeCloseTo(1, 0);
   });
 
-  it("gives its downtime in a simulation too", () => {
+  it("gives the same downtime in a simulation", () => {
     const update = compare(SERVER, 2, 15, 2 * HOUR).history.updatedEnvironment!;
     const { mean, low, high } = simulate(SERVER + update.scenario, {}, { method: "crude" }).downtimePerYear;
     // Three standard errors, of which a 95% interval spans about four.

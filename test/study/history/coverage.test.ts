@@ -6,11 +6,11 @@ import { sample } from "../../importers/read.js";
 const YEAR = { since: "2024-01-01", until: "2024-12-31" };
 const DAY = 86_400;
 
-/** An ISO time on the given day of 2024, counted from 0. */
+/** Returns an ISO time on the given day of 2024, counted from 0. */
 const at = (day: number, hour = 0): string => new Date(Date.UTC(2024, 0, 1 + day, hour)).toISOString();
 const range = (first: number, count: number): number[] => Array.from({ length: count }, (_, i) => first + i);
 
-/** One incident of an hour on each day, newest first. */
+/** Builds a one-hour incident on each day, newest first. */
 const incidents = (days: readonly number[]): object[] =>
   days
     .toReversed()
@@ -29,13 +29,13 @@ describe("a truncated list", () => {
     expect(notes[0]).toContain("the period starts on 2024-11-12, not on 2024-01-01");
   });
 
-  it("is cut the same way beside a scenario", async () => {
+  it("is shortened in the same way when compared with a scenario", async () => {
     const words = "solve s.yaml --history h.json --since 2024-01-01 --until 2024-12-31 --json".split(" ");
     const { stdout } = await hasim(words, { "s.yaml": "architecture: single", "h.json": LAST_50 });
     expect(JSON.parse(stdout).history.had.downtimePerYear).toBeCloseTo(365.25 * 3600, 3);
   });
 
-  it("is refused for a period that it does not cover", () => {
+  it("is rejected for a period that it does not cover", () => {
     expect(() => fitHistory(LAST_50, { ...YEAR, until: "2024-06-30" })).toThrow("covers nothing before 2024-11-12");
   });
 
@@ -49,16 +49,16 @@ describe("a truncated list", () => {
     expect(fitHistory({ first: LAST_50, other }, YEAR).period.seconds).toBe(days * DAY);
   });
 
-  it("names the time between it and an older copy", () => {
+  it("reports the gap between it and an older copy", () => {
     const { notes } = fitHistory({ LAST_50, older: statuspage(range(250, 50)) }, YEAR);
     expect(notes.join()).toContain("no file has entries from 2024-10-26 to 2024-11-12");
   });
 
-  it("is not assumed of a shorter list", () => {
+  it("is not assumed for a shorter list", () => {
     expect(fitHistory(statuspage(range(317, 49)), YEAR).period.seconds).toBe(366 * DAY);
   });
 
-  it("is known by its total or its next page, on the side that its order says", () => {
+  it("is recognized by its total or next page, on the side that its order implies", () => {
     const page = (days: number[], fields: object): string => JSON.stringify({ ...fields, incidents: incidents(days) });
     expect(fitHistory(page([100, 200], { total: 4 }), YEAR).period).toMatchObject({ seconds: 266 * DAY });
     expect(fitHistory(page([200, 100], { more: true }), YEAR).period).toMatchObject({ seconds: 200 * DAY + 3600 });
@@ -67,7 +67,7 @@ describe("a truncated list", () => {
     expect(fitHistory(pages, YEAR).period.seconds).toBe(366 * DAY);
   });
 
-  it("of Upptime reaches back a year", () => {
+  it("from Upptime reaches back one year", () => {
     const site = { name: "a", uptime: "99.00%", uptimeYear: "99.99%", dailyMinutesDown: { "2024-12-31": 60 } };
     expect(fitHistory(JSON.stringify([site]), { ...YEAR, since: "2020-01-01" }).period.since).toBe(
       "2024-01-01T01:00:00Z",
@@ -87,7 +87,7 @@ describe("a log of daily checks", () => {
     expect(fitHistory(log(range(100, 101)), YEAR).availability.mean).toBeCloseTo(0.99, 12);
   });
 
-  it("has its holes pointed out", () => {
+  it("has its gaps reported", () => {
     expect(fitHistory(log([...range(0, 121), ...range(151, 215)]), YEAR).notes.join()).toContain(
       "no entries from 2024-04-30 to 2024-05-31",
     );
@@ -106,7 +106,7 @@ describe("a long stretch without entries", () => {
       /^no entries/.test(note),
     );
 
-  it("is pointed out at the start, in the middle and at the end", () => {
+  it("is reported at the start, in the middle and at the end", () => {
     expect(gaps(range(300, 66))).toEqual([expect.stringContaining("from 2024-01-01 to 2024-10-27")]);
     expect(gaps([...range(0, 31), ...range(335, 31)])).toEqual([
       expect.stringContaining("from 2024-01-31 to 2024-12-01"),
@@ -114,7 +114,7 @@ describe("a long stretch without entries", () => {
     expect(gaps(range(0, 31))).toEqual([expect.stringContaining("from 2024-01-31 to 2025-01-01")]);
   });
 
-  it("is not where outages are rare anyway", () => expect(gaps([200, 250, 300])).toEqual([]));
+  it("is not reported if outages are rare anyway", () => expect(gaps([200, 250, 300])).toEqual([]));
 });
 
 describe("a file in which most rows fail", () => {
@@ -127,12 +127,12 @@ describe("a file in which most rows fail", () => {
     ["with the end before the beginning", file("start,end", good, (day) => `${at(day, 1)},${at(day)}`)],
     ["without a date", file("start,end,note", `${good},a`, (day) => `,${at(day)},a`)],
     ["with a state that is neither", file("time,status", `${at(40)},down\n${at(40, 1)},up`, (day) => `${at(day)},503`)],
-  ])("is refused for rows %s, unless they are to be skipped", (why, text) => {
+  ])("is rejected for rows %s, unless they are to be skipped", (why, text) => {
     expect(() => fitHistory(text, YEAR)).toThrow(new RegExp(`30 of its 3\\d rows .* 30 ${why}.*--skip-incomplete`));
     expect(fitHistory(text, { ...YEAR, skipIncomplete: true }).downtime).toBe(3600);
   });
 
-  it("is refused where most incidents never end", () => {
+  it("is rejected if most incidents never end", () => {
     const text = file("start,end,status", `${good},resolved`, (day) => `${at(day)},,open`);
     expect(() => fitHistory(text, YEAR)).toThrow("30 that never end");
   });
@@ -155,7 +155,7 @@ describe("a header in an unknown language", () => {
     expect(fitHistory(`Alku,Loppu\n${ordered}`).notes.join()).toContain("start=Alku, end=Loppu");
   });
 
-  it("needs only the unit of bare numbers", () => {
+  it("needs only the unit of bare numbers to be specified", () => {
     const text = `Alku,Kesto\n${rows((day) => `${at(day)},10`)}`;
     expect(() => fitHistory(text)).toThrow("--columns");
     expect(fitHistory(text, { columns: "minutes=Kesto" }).downtime).toBe(1800);
@@ -165,5 +165,5 @@ describe("a header in an unknown language", () => {
     `Alku,Loppu\n${rows((day) => `${at(day)},${at(21, 1)}`)}`,
     `date,updated_at\n${ordered}`,
     `started,reported\n${ordered}`,
-  ])("is not guessed at in %j", (text) => expect(() => fitHistory(text)).toThrow("--columns"));
+  ])("is not guessed in %j", (text) => expect(() => fitHistory(text)).toThrow("--columns"));
 });

@@ -10,7 +10,7 @@ const [MINUTE, HOUR, DAY] = [60, 3600, 86_400];
 const START = 1_704_067_200;
 const RECORD = { since: String(START), until: String(START + 364 * DAY) };
 
-/** A record of 364 days with outages of these lengths, evenly spaced and starting at 10:00. */
+/** Writes a record of 364 days with outages of these lengths, evenly spaced and starting at 10:00. */
 function writeRecord(lengths: readonly number[]): string {
   const rows = lengths.map((length, i) => {
     const from = START + Math.floor((350 * (i + 0.5)) / lengths.length) * DAY + 10 * HOUR;
@@ -23,7 +23,7 @@ const forecast = (text: string, options = {}) =>
 const repeat = (count: number, length: number): number[] => Array(count).fill(length);
 
 describe("a forecast from a history", () => {
-  it("is the same from the command and the library, and absent unless asked for", async () => {
+  it("is the same from the command and the library, and absent unless requested", async () => {
     const files = { "h.csv": example("outages.csv") };
     const { stdout } = await hasim(["fit", "h.csv", "--forecast", "180d", "--json"], files);
     expect(JSON.parse(stdout)).toEqual(fitHistory(files, { forecast: "180d" }));
@@ -83,7 +83,7 @@ describe("a forecast from a history", () => {
     expect(long.availability.median).toBeCloseTo(1 - long.downtime.median / (364 * HOUR));
   });
 
-  it("is about the average host of a fleet, and about any of several services", () => {
+  it("covers the average host of a fleet, but any one of several services", () => {
     const rows = writeRecord(repeat(100, HOUR)).split("\n").slice(1);
     const [fleet, whole] = ["host", "service"].map((column) =>
       forecast([`start,end,${column}`, ...rows.map((row, i) => `${row},n${i % 10}`)].join("\n")),
@@ -98,15 +98,16 @@ describe("a forecast from a history", () => {
     ["180", 'try "180d"'],
     ["0s", "longer than 0"],
     ["soon", "is not a duration"],
-  ])("refuses --forecast %s", async (period, message) => {
+  ])("rejects --forecast %s", async (period, message) => {
     const { code, stderr } = await hasim(["fit", "h.csv", "--forecast", period], { "h.csv": example("outages.csv") });
     expect(stderr).toContain(message);
     expect(code).toBe(2);
   });
 });
 
-// The services differ in rate, duration and shape, and change between the years: by a process that is not the forecast's own.
-it("holds the next year of simulated services that drift, with a median near the middle", { tags: "deep" }, () => {
+// The services differ in rate, duration and shape, and drift between years by a different process than the forecast
+// assumes.
+it("covers the next year of simulated drifting services, with a median near the middle", { tags: "deep" }, () => {
   const random = seedrandom("forecast");
   const exponential = () => -Math.log(random());
   const normal = () => Math.sqrt(2 * exponential()) * Math.cos(2 * Math.PI * random());

@@ -6,14 +6,14 @@ import { sourceOf } from "../../../src/input/source/source.js";
 import { fitOf } from "../../../src/study/history/fit.js";
 import { hasim } from "../../cli/hasim.js";
 
-/** As the command line does it, which knows zones by name. */
+/** Fits a history as the command line does, which knows time zones by name. */
 const fitInZone = (text, options) => fitOf(observedOf([sourceOf("history", text)], options));
 
 const HOUR = 3600;
 /** Four weeks from a Monday. */
 const WEEKS = { since: "2024-01-01", until: "2024-01-28" };
 const OFFICE = { hours: "08:00-18:00", days: 5 };
-/** 2 h on a Tuesday, a Wednesday night, and from a Friday evening to a Monday morning: 2 + 0 + 1.5 h in office hours. */
+/** 2 h on a Tuesday, a Wednesday night, and Friday evening to Monday morning: 2 + 0 + 1.5 h in office hours. */
 const HISTORY = `start,end
 2024-01-02 10:00,2024-01-02 12:00
 2024-01-03 22:00,2024-01-04 03:00
@@ -33,7 +33,7 @@ describe("fit with service hours", () => {
     ["America/New_York", 22, 6, 5],
     ["Europe/Berlin", 0, 24, 5],
     ["Australia/Sydney", 1, 4, 7],
-  ])("agrees with a count hour by hour in %s, across a change of the clocks", (timezone, opens, closes, days) => {
+  ])("agrees with an hour-by-hour count in %s, across a daylight saving change", (timezone, opens, closes, days) => {
     const random = seedrandom(timezone);
     const [first, count] = [Date.UTC(2024, 2, 1) / 1000, 45 * 24];
     const local = new Intl.DateTimeFormat("en-US", {
@@ -67,12 +67,12 @@ describe("fit with service hours", () => {
     expect(found.months.reduce((sum, { seconds }) => sum + seconds, 0)).toBe(expected.needed);
   });
 
-  it("takes Mon-Fri for five days, and 24x7 for all hours", () => {
+  it("reads Mon-Fri as five days, and 24x7 as all hours", () => {
     expect(fitHistory(HISTORY, { ...WEEKS, days: "Mon-Fri" }).downtime).toBe((2 + 5 + 7 + 8.5) * HOUR);
     expect(fitHistory(HISTORY, { ...WEEKS, hours: "24x7" })).toEqual(fitHistory(HISTORY, WEEKS));
   });
 
-  it("reads times without a zone as local, and asks for the zone where times have one", () => {
+  it("reads times without a zone as local, and asks for the zone if times have one", () => {
     const options = { ...WEEKS, ...OFFICE };
     expect(fitInZone(HISTORY, { ...options, timezone: "Asia/Tokyo" }).downtime).toBe(3.5 * HOUR);
     const zoned = "start,end\n2024-01-02T05:00Z,2024-01-02T09:00Z";
@@ -89,11 +89,11 @@ describe("fit with service hours", () => {
     [HISTORY, { hours: "9-5" }, "--hours"],
     [HISTORY, { days: 8 }, "--days"],
     [HISTORY, { timezone: "Europe/Atlantis" }, "is not a time zone"],
-  ])("refuses %j with %j", (text, options, why) =>
+  ])("rejects %j with %j", (text, options, why) =>
     expect(() => fitHistory(text, { ...WEEKS, ...options })).toThrow(why),
   );
 
-  it("names them in its output", async () => {
+  it("prints the service hours", async () => {
     const { stdout } = await hasim("fit h.csv --hours 8-18 --days Mon-Fri".split(" "), { "h.csv": HISTORY });
     expect(stdout.replace(/\s+/g, " ")).toContain("service hours Mon-Fri 08:00-18:00");
   });
@@ -113,14 +113,15 @@ objectives: {hours: 08:00-18:00, days: 5}`;
     const { model, had } = await compare(HISTORY);
     expect(had).toMatchObject({ downtime: 3.5 * HOUR, verdict: "within chance" });
     expect(model.downtimePerYear / HOUR).toBeCloseTo((8766 / 241) * (50 / 168), 3);
-    // An outage counts if it starts in those 50 h of a week, or is under way when one of the five days begins: a mean of 1 h before.
+    // An outage counts if it starts in those 50 h of a week, or is under way when one of the five days begins, having
+    // started 1 h earlier on average.
     const share = (50 + 5) / 168;
     expect(Math.abs(model.outagesPerYear / (8766 / 241) - share)).toBeLessThan(
       3 * Math.sqrt((share * (1 - share)) / 1e5),
     );
   });
 
-  it("is compared in all hours, with a note, where the history has no times of day", async () => {
+  it("is compared over all hours, with a note, if the history has no times of day", async () => {
     const { had, notes, serviceHours } = await compare("date,minutes\n2024-01-06,30");
     expect([had.downtime, serviceHours]).toEqual([1800, undefined]);
     expect(notes.join()).toContain("all hours are compared");

@@ -11,15 +11,18 @@ const normal = (random: Random) => Math.sqrt(2 * exponential(random)) * Math.cos
 const many = <One>(length: number, one: () => One): One[] => Array.from({ length }, one);
 const errorOf = (share: number, trials: number) => Math.sqrt((share * (1 - share)) / trials);
 
-/** Each of mean 1, drawn without the program's own laws; `spread` is the standard error of ln(mean) times √n, at most. */
+/**
+ * Samplers with mean 1, independent of the program's own distributions. `spread` bounds the standard error of ln(mean)
+ * times √n.
+ */
 const LAWS = [
   { kind: "exponential", shape: 1, spread: 1, draw: exponential },
   { kind: "weibull", shape: 0.5, spread: 2.5, draw: (random: Random) => exponential(random) ** 2 / 2 },
   { kind: "lognormal", shape: 1, spread: 1.3, draw: (random: Random) => Math.exp(normal(random) - 0.5) },
 ];
 
-describe.each(LAWS)("a known $kind law", ({ kind, shape, spread, draw }) => {
-  it.each([Number.POSITIVE_INFINITY, 1.5])("is recovered from durations cut off at %d", (cut) => {
+describe.each(LAWS)("a known $kind distribution", ({ kind, shape, spread, draw }) => {
+  it.each([Number.POSITIVE_INFINITY, 1.5])("is recovered from durations censored at %d", (cut) => {
     const random = seedrandom(kind);
     const all = many(2000, () => draw(random));
     const ended = all.filter((x) => x < cut);
@@ -49,14 +52,16 @@ describe.each(LAWS)("a known $kind law", ({ kind, shape, spread, draw }) => {
   });
 });
 
-it("finds that no law fits restarts mixed with repairs", () => {
+it("finds that no distribution fits a mixture of restarts and repairs", () => {
   const random = seedrandom("mixed");
   const lengths = many(100, () => (random() < 0.5 ? 60 : 20_000) * (1 + random()));
   expect(fittedLaws(lengths, [], 1).map(({ fits }) => fits)).toEqual([false, false, false]);
 });
 
-it("has intervals that cover", () => expectCoverage(60));
-it("has intervals that cover, seen closely", { tags: "deep" }, () => expectCoverage(600));
+it("gives confidence intervals with the nominal coverage", () => expectCoverage(60));
+it("gives confidence intervals with the nominal coverage, over many trials", { tags: "deep" }, () =>
+  expectCoverage(600),
+);
 
 function expectCoverage(trials: number): void {
   const random = seedrandom("cover");
@@ -77,7 +82,7 @@ function expectCoverage(trials: number): void {
   }
 }
 
-it("writes a scenario that has the downtime of the history, to the three digits of its means", () => {
+it("writes a scenario with the history's downtime, to the three digits of its means", () => {
   const { scenario, downtimePerYear } = fitted(example("outages.csv"));
   expect(solve(`architecture: single\n${scenario}`).downtimePerYear.mean! / downtimePerYear.mean!).toBeCloseTo(1, 2);
 });
@@ -96,7 +101,7 @@ it.for([
   "architecture: active-passive",
   "{architecture: active-passive, disruptions: [{kind: release}]}",
   "{architecture: active-passive, coverage: 80%}",
-])("draws years like those simulated of %s, within a factor of two", { tags: "deep" }, (scenario) => {
+])("draws years within a factor of two of the simulated ones for %s", { tags: "deep" }, (scenario) => {
   const { perService, outageDuration, yearlyDowntime } = simulate(scenario);
   const outages = perService.outagesPerYear.mean!;
   const years = downtimesOfPeriods(outages, perService.downtimePerYear.mean! / outages, outageDuration);

@@ -22,7 +22,7 @@ const { scenario, design } = asked(THREE_OF_FOUR);
 const what = observationOf(scenario);
 const TARGET = { replications: "auto", maxEvents: 1e6, level: 0.95 } as const;
 
-/** What is told of a run, its sums included. */
+/** Summarizes a run's sample, including its sums. */
 function told(sample: ReturnType<AcceleratedRun["until"]>) {
   if ("refused" in sample) throw new Error(sample.refused);
   const { replications, events, cut, doubts, failed, terms, column, durations } = sample;
@@ -41,14 +41,14 @@ function told(sample: ReturnType<AcceleratedRun["until"]>) {
 const fromScratch = (precision: number, replications: number | "auto" = "auto") =>
   told(new AcceleratedRun(design.model, what, "s").until({ ...TARGET, precision, replications }));
 
-test("a run that goes on says what a run of its own says", { tags: "deep" }, () => {
+test("a resumed run gives the same sample as a fresh one", { tags: "deep" }, () => {
   const run = new AcceleratedRun(design.model, what, "s");
   const steps = [
     [0.1, 8],
     [0.1, 30],
     [0.2, "auto"],
     [0.1, "auto"],
-    // It does not go back: these begin anew.
+    // A run cannot go back, so these start over.
     [0.3, "auto"],
     [0.1, 30],
   ] as const;
@@ -57,7 +57,7 @@ test("a run that goes on says what a run of its own says", { tags: "deep" }, () 
   }
 });
 
-test("where what was repaired may fail again soon, all well is not as good as new, and no first outage is told", () => {
+test("a fully healthy state is not a renewal point if repaired components may fail again soon", () => {
   const renews = (text: string) => {
     const { design, scenario } = asked(text);
     const sample = new AcceleratedRun(design.model, observationOf(scenario), "s").until({

@@ -3,7 +3,10 @@ import { simulate, solve } from "../../../src/index.js";
 import { defaultWarmup } from "../../../src/study/method/warmup.js";
 import { scenario } from "../../scenario/catalogue.js";
 
-/** Disks that wear out: shape 3, mean life 5 y. Of a new one e^−(t/b)³ are left after t, with b = 5 y/Γ(4/3). */
+/**
+ * Disks that wear out, with Weibull shape 3 and a mean life of 5 y. A new one survives t with probability e^−(t/b)³,
+ * where b = 5 y/Γ(4/3).
+ */
 const server = (horizon: string) => `
 architecture: single
 node: {failures: {disk: {life: {weibull: {mean: 5y, shape: 3}}, repair: {exponential: 10h}}}}
@@ -16,29 +19,31 @@ const GAMMA_OF_4_3 = 0.8929795115692493;
 const failedWithin = (years: number) => 1 - Math.exp(-(((years * GAMMA_OF_4_3) / 5) ** 3));
 
 describe("a mission that begins with new disks", () => {
-  it("is not told by a chain in which disks do not age, and is simulated", () => {
+  it("is not reported by a chain in which disks do not age, but is simulated", () => {
     const solved = solve(server("3y"));
     expect([solved.mission, solved.mttf]).toEqual([null, null]);
     expect(solved.notes.join("\n")).toMatch(/go by their age .* simulate/);
     const { unreliability } = simulate(server("3y"), {}, { method: "crude", level: 0.999 }).mission!;
     expect(unreliability.low).toBeLessThan(failedWithin(3));
     expect(unreliability.high).toBeGreaterThan(failedWithin(3));
-    // An exponential life would have it at 1 − e^−0.6, three times as often.
+    // An exponential lifetime would give 1 − e^−0.6, three times as much.
     expect(unreliability.high).toBeLessThan(0.3);
   });
 
-  it("is told where it is so long that the beginning hardly matters, and where phases stand for the age", () => {
+  it("is solved if it is so long that the start hardly matters, or if phases model the age", () => {
     const { unreliability, outages } = solve(server("100y")).mission!;
     expect(unreliability.mean).toBeCloseTo(1, 6);
     expect(outages.mean! / 20).toBeCloseTo(1, 1);
-    // Of seven stages, each of mean 5/7 y, fewer than seven are over after 3 y with P(Poisson(4.2) < 7).
+    // Of seven stages, each with mean 5/7 y, fewer than seven are complete after 3 y with probability P(Poisson(4.2) <
+    // 7).
     const stages = [1, 4.2, 8.82, 12.348, 12.9654, 10.890936, 7.6236552].reduce((sum, term) => sum + term);
     const phased = solve(server("3y"), {}, { exact: { phases: { fail: 7 } } }).mission!;
     expect(phased.unreliability.mean).toBeCloseTo(1 - Math.exp(-4.2) * stages, 4);
   });
 
-  it("is seldom down for two months: a chain knows that by the downtime alone", () => {
-    // 1.9986 h of a year: at most a 1440th part of that many years has an outage of 1440 h.
+  it("is seldom down for two months, which the chain shows from the downtime alone", () => {
+    // By Markov's inequality, with 1.9986 h of downtime a year, at most 1.9986/1440 of the years have an outage of 1440
+    // h.
     const { rto } = solve(server("3y").replace("weibull: {mean: 5y, shape: 3}", "exponential: 5y"), {
       "objectives.rto": "60d",
     });
@@ -46,7 +51,7 @@ describe("a mission that begins with new disks", () => {
     expect(1 - rto!.yearWithout.low).toBeCloseTo((8766 * 10) / (5 * 8766 + 10) / 1440, 10);
   });
 
-  it("leaves the long run as it is: 10 h in each life", () => {
+  it("leaves the steady state unchanged, at 10 h per lifetime", () => {
     expect(solve(server("3y")).unavailability.mean).toBeCloseTo(10 / (5 * 8766 + 10), 12);
   });
 });
@@ -55,7 +60,7 @@ it.each([
   ["weibull: {mean: 5y, shape: 0.5}", 5],
   ["lognormal: {mean: 2y, sigma: 1.3}", 2],
 ])(
-  "parts of which many fail early fail in the long run once a mean life and repair: %s",
+  "components with many early failures fail once per mean life plus repair in the steady state: %s",
   { tags: "deep" },
   (life, years) => {
     const { outagesPerYear } = simulate(
@@ -69,7 +74,7 @@ it.each([
   },
 );
 
-it("which node serves is forgotten as soon as something has taken it, though none fails by itself", () => {
+it("the warm-up is short if a common cause moves the service, even though no node fails by itself", () => {
   const { spec } = scenario(`architecture: orchestrated
 nodes: 3
 pods: {count: 1, perNode: 4, need: 1}

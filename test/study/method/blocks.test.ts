@@ -5,7 +5,10 @@ import { Blocks } from "../../../src/study/method/blocks.js";
 
 const eager: Pool = { room: () => 4, begin: ({ run }) => ({ result: run, drop() {} }) };
 
-/** Reads replications up to one end after another. @returns their numbers as they came, and how many were made alone. */
+/**
+ * Reads replications up to each end in turn.
+ * @returns their numbers in order of arrival, and how many ran locally.
+ */
 function read(ends: readonly { until: number; read: number }[], each: number) {
   const blocks = new Blocks((from, count) => ({
     name: "numbers",
@@ -28,7 +31,7 @@ function read(ends: readonly { until: number; read: number }[], each: number) {
   });
 }
 
-it("replications come in their order, wherever their end is moved to while blocks are under way", async () => {
+it("replications arrive in order, however their end moves while blocks are pending", async () => {
   const ends = fc.array(fc.record({ until: fc.nat(600), read: fc.nat(600) }), { maxLength: 6 });
   const property = fc.asyncProperty(ends, fc.integer({ min: 200, max: 50_000 }), async (ends, each) => {
     const { numbers } = await read(ends, each);
@@ -37,6 +40,6 @@ it("replications come in their order, wherever their end is moved to while block
   await fc.assert(property, { seed: 30, numRuns: 300 });
 });
 
-it("only the first ones, which show how much work one is, are made alone", async () => {
+it("only the first replications, which measure the work per replication, run locally", async () => {
   expect((await read([{ until: 1234, read: 1234 }], 1000)).alone).toBe(20);
 });

@@ -13,7 +13,10 @@ const chain = (replacedLaws = 0) => ({ states: 133, replacedLaws });
 const forecast = (crudeEvents: number, acceleratedEvents: number) => ({ crudeEvents, acceleratedEvents });
 const REFUSED = { refused: "all is seldom well" };
 
-/** What is known beforehand; then the method, and how single outages are seen. The budget is a million events. */
+/**
+ * Each row has the indicators, then the expected method and how individual outages are sampled. The budget is a million
+ * events.
+ */
 const TABLE: readonly [string, Signs["chain"], boolean, Signs["pilot"], string, string | null][] = [
   ["a small chain of its own laws", chain(), false, forecast(1e5, 1e4), "exact", "crude"],
   ["the same where outages are rare", chain(), false, forecast(1e9, 1e4), "exact", "accelerated"],
@@ -65,11 +68,11 @@ const threeOfFive = servers("active-active", 5, "{weibull: {mean: 8760h, shape: 
 const pair = servers("active-passive", 2, "100h", "{exponential: 2h}");
 
 describe("--method auto", () => {
-  it("solves a small chain, and still tells how long outages last and how often an RTO is missed", () => {
+  it("solves a small chain, and still reports outage durations and RTO violations", () => {
     const result = answered(`${pair}\nobjectives: {rto: 1h}`);
     expect(result).toMatchObject({ method: "exact", cut: false, effectiveSampleSize: null });
     expect(result.unavailability.low).toBe(result.unavailability.high);
-    // Both are down until the first of two repairs of 2 h mean ends: exponential with mean 1 h.
+    // Both are down until the first of two repairs with mean 2 h ends, which is exponential with mean 1 h.
     const { mean, p50 } = result.outageDuration!;
     expect([mean.low < 3600, mean.high > 3600]).toEqual([true, true]);
     expect([p50.low < 3600 * Math.LN2, p50.high > 3600 * Math.LN2 * 0.996]).toEqual([true, true]);
@@ -78,7 +81,9 @@ describe("--method auto", () => {
     expect(result.rto!.violationsPerYear.high).toBeGreaterThan(expected);
   });
 
-  it("simulates frequent outages, accelerates rare ones, and says why and what that is worth", { tags: "deep" }, () => {
+  it("simulates frequent outages plainly and rare ones by importance sampling, and reports why and the effective sample size", {
+    tags: "deep",
+  }, () => {
     const frequent = answered(servers("active-passive", 2, "100h", LOGNORMAL));
     expect(frequent).toMatchObject({ method: "crude", choice: { asked: "auto", fellBack: false } });
     expect(frequent.choice.why).toMatch(/outages are frequent/);
@@ -88,7 +93,7 @@ describe("--method auto", () => {
     expect(rare.effectiveSampleSize).toBeGreaterThan(100);
   });
 
-  it("knows by an ordinary run that outages are frequent, and forecasts what an accelerated one forecasts", () => {
+  it("detects frequent outages with a plain pilot, whose prediction matches that of a rare-event pilot", () => {
     const { scenario, design } = question(servers("active-passive", 2, "100h", LOGNORMAL));
     const what = observationOf(scenario);
     const ask = { ...DEFAULT_ASK, seed: scenario.seed, replications: 300 };
@@ -97,11 +102,11 @@ describe("--method auto", () => {
     const sample = new AcceleratedRun(design.model, what, ask.seed).until(ask);
     if ("refused" in sample || "refused" in pilot) throw new Error("refused");
     const ratio = pilot.crudeEvents / crudeEvents(sample, sample.eventsPerSecond, ask.precision);
-    // Both count squares of skewed durations: within a factor of one and a half of one another.
+    // Both sum squares of skewed durations, so allow a factor of 1.5.
     expect(Math.abs(Math.log(ratio))).toBeLessThan(Math.log(1.5));
   });
 
-  it("does not weigh thousands of clocks with a memory at every step", () => {
+  it("refuses to weight thousands of non-exponential clocks at every step", () => {
     const ageing = "{weibull: {mean: 1000000h, shape: 2}}";
     const many = servers("active-active", 2000, ageing, LOGNORMAL, "service: {need: 1990}");
     const { scenario, design } = question(many);
@@ -109,8 +114,8 @@ describe("--method auto", () => {
     expect(pilot).toEqual({ refused: expect.stringContaining("2000 clocks run at once") });
   });
 
-  it("never answers with a method whose guard fails", () => {
-    // Too little work for the guards of the accelerated reading, on which the forecast insists.
+  it("never uses a method whose diagnostics fail", () => {
+    // The prediction calls for rare-event simulation, but this is too little work to pass its diagnostics.
     const result = answered(threeOfFive, { replications: 8 });
     expect(result).toMatchObject({ method: "crude", replications: 8, choice: { fellBack: true } });
     expect(result.choice.why).toMatch(/simulated without acceleration: .*(effective sample size|one term|halves)/);
@@ -119,7 +124,7 @@ describe("--method auto", () => {
     expect(seldomWell).toMatchObject({ method: "crude", choice: { why: "all was never well again in a pilot run" } });
   });
 
-  it("does not trust an accelerated run in which a rare fault, whose law cannot be drawn more often, was hardly due", {
+  it("distrusts a rare-event run in which a rare fault that cannot be biased hardly occurred", {
     tags: "deep",
   }, () => {
     const shocks = "commonCause: {every: {uniform: [1y, 20000y]}, repair: {exponential: 2000h}}\n";
@@ -131,9 +136,9 @@ describe("--method auto", () => {
     expect(seldom.choice.why).toMatch(/a rare fault whose law cannot be drawn more often was due 0\.\d+ times/);
   });
 
-  it("is the same answer when it is asked for by the number of replications it came to", { tags: "deep" }, () => {
+  it("reproduces a time-limited result from its number of replications", { tags: "deep" }, () => {
     for (const text of [threeOfFive, pair, servers("active-passive", 2, "100h", LOGNORMAL)]) {
-      // Looks at the clock, of which an accelerated run takes one before each replication.
+      // This counts clock checks, of which a rare-event run makes one before each replication.
       let left = 230;
       const cut = answered(text, { precision: 0.001, goOn: () => --left > 0 });
       expect(cut.replications).toBeGreaterThanOrEqual(100);
@@ -143,8 +148,8 @@ describe("--method auto", () => {
   });
 });
 
-describe("comparing", () => {
-  it("is exact where both are, paired where both are simulated, and independent where one is accelerated", {
+describe("a comparison", () => {
+  it("is exact if both results are, paired if both are plain simulations, and independent if one uses rare-event simulation", {
     tags: "deep",
   }, () => {
     const ask = { ...DEFAULT_ASK, mttfEvents: 0 };

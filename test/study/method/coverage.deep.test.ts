@@ -13,19 +13,19 @@ import { replicate } from "../../../src/study/method/replications.js";
 const HOUR = 3600;
 const RUNS = 1000;
 const REPLICATIONS = 30;
-/** The rule of the ordinary path where lives are exponential: twenty of the longest mean delay. */
+/** The default warm-up for exponential lifetimes: twenty times the longest mean delay. */
 const WARMUP_DELAYS = 20;
 
 interface Servers {
   readonly nodes: number;
-  /** 1: a hot standby, 0: a cold one. */
+  /** 1 for a hot standby, 0 for a cold one. */
   readonly factor?: number;
   readonly life: number;
   readonly repair: Law;
   readonly takeover?: { readonly law: Law; readonly coverage: number; readonly manual: Law };
 }
 
-/** One service on so many servers, one crew; means in seconds. */
+/** Builds one service on this many servers, with one crew. Means are in seconds. */
 function servers({
   nodes,
   factor = 1,
@@ -80,7 +80,10 @@ const CASES: readonly Known[] = [
   { name: "failovers, half of them by hand", model: failover, ...exact(failover), longestDelay: HOUR },
 ];
 
-/** Of 1 000 seeded runs that expect so many outages each: how many intervals hold the known unavailability. */
+/**
+ * Counts how many of 1,000 seeded runs, each with this expected number of outages, have an interval that contains the
+ * known unavailability.
+ */
 function runsCovered({ name, model, unavailability, outagesPerYear, longestDelay }: Known, expected: number): number {
   const horizon = ((expected / outagesPerYear) * YEAR) / REPLICATIONS;
   const warmup = WARMUP_DELAYS * longestDelay;
@@ -108,11 +111,11 @@ function runsCovered({ name, model, unavailability, outagesPerYear, longestDelay
 }
 
 /*
- * No method knows of long outages that it has not seen: where one outage in 500 makes up most of the downtime, as in
- * a pair that takes over in seconds and is repaired in hours, hundreds of outages are few. The cases here have
+ * No method can account for long outages that it has not observed. If one outage in 500 makes up most of the downtime,
+ * as in a pair with failovers of seconds and repairs of hours, hundreds of outages are too few. These cases have
  * outages of moderately unequal length.
  */
-describe("of 1 000 runs, the 95 % intervals of unavailability that hold the known value", () => {
+describe("coverage of the 95% confidence interval of unavailability over 1,000 runs", () => {
   it.each(CASES)("$name: at about 5, 30 and 300 expected outages", (known) => {
     const [at5, at30, at300] = [5, 30, 300].map((expected) => runsCovered(known, expected));
     const percent = (hits: number) => `${((hits / RUNS) * 100).toFixed(1)} %`;
@@ -127,7 +130,7 @@ describe("of 1 000 runs, the 95 % intervals of unavailability that hold the know
     }
   });
 
-  it("starts from what the exact reading says, and that is 2ρ²/(1 + 2ρ + 2ρ²) for the hot pair", () => {
+  it("uses the exact solver as its reference, which gives 2ρ²/(1 + 2ρ + 2ρ²) for the hot pair", () => {
     const rho = 10 / 100;
     expect(exact(pair).unavailability).toBeCloseTo((2 * rho * rho) / (1 + 2 * rho + 2 * rho * rho), 12);
   });

@@ -3,11 +3,14 @@ import { answer, designOf } from "../../../src/study/answer.js";
 import { type Ask, DEFAULT_ASK } from "../../../src/study/method/ask.js";
 import { scenario } from "../../scenario/catalogue.js";
 
-/** How often intervals hold the known value, over many seeds, for every figure that prints one. */
+/** A simulation method whose confidence interval coverage is measured over many seeds. */
 
 export type Sampling = "crude" | "accelerated" | "auto";
 
-/** Models from outages every few days to one in a million years; all memoryless, so that the chain knows their figures. */
+/**
+ * Models ranging from an outage every few days to one in a million years. All are memoryless, so the chain gives their
+ * exact metrics.
+ */
 export const MODELS: Readonly<Record<string, string>> = {
   "3 of 5, 50 h / 10 h, 2 crews": shared(5, 3, "50h", "10h", 2),
   "one server, 100 h / 5 h": hosted("single", 1, "100h", "5h"),
@@ -49,24 +52,24 @@ function answered(text: string, ask: Partial<Ask>, seed: string): Result {
   return answer(found.scenario, found.design, { ...DEFAULT_ASK, ...ask });
 }
 
-/** Figures that say the same as others in other units, or are bounds by design. */
+/** Matches the metrics that repeat others in different units, or are bounds by design. */
 const SAME =
   /^(availability|nines|downtimePerYear|downtimePerMonth|perService\.downtimePerYear|promise|inputUncertainty)/;
 
-/** Every estimate of a result by its path. */
+/** Lists every estimate of a result with its path. */
 function estimatesOf(value: unknown, path = ""): [path: string, estimate: Estimate][] {
   if (typeof value !== "object" || value === null || Array.isArray(value) || SAME.test(path)) return [];
   if ("low" in value && "high" in value && "level" in value) return [[path, value as Estimate]];
   return Object.entries(value).flatMap(([key, inner]) => estimatesOf(inner, path === "" ? key : `${path}.${key}`));
 }
 
-/** A value, and how far it may be off itself: nothing where the chain has it. */
+/** A reference value and the half-width of its own interval, which is zero if the chain gives it. */
 interface Known {
   readonly value: number;
   readonly half: number;
 }
 
-/** What is known of each figure: by the chain, and what the chain does not tell by a run with much more work. */
+/** Computes each metric's reference value from the chain, or from a much longer run if the chain lacks it. */
 export function truthOf(text: string, work: number): ReadonlyMap<string, Known> {
   const long = answered(text, { method: "crude", precision: 1e-6, maxEvents: work }, "the truth");
   const exact = answered(text, { method: "exact" }, "1");
@@ -78,12 +81,15 @@ export function truthOf(text: string, work: number): ReadonlyMap<string, Known> 
   return new Map([...ofSingleOutages, ...known(exact)]);
 }
 
-/** What is known must be surer than what is held against it, by so much, to judge it. */
+/** A reference value must be this many times more precise than the interval that it judges. */
 const SURER = 6;
 
 export interface Cell {
   readonly figure: string;
-  /** Runs whose interval had two ends, those of them that held the value, and those that lay above and below it. */
+  /**
+   * The runs with a finite interval; `held`, `above` and `below` count those whose interval contained the value, or lay
+   * above or below it.
+   */
   readonly runs: number;
   readonly held: number;
   readonly above: number;
@@ -92,11 +98,11 @@ export interface Cell {
 
 export interface Covered {
   readonly cells: readonly Cell[];
-  /** Runs in which an accelerated simulation that was told to said that it is not used. */
+  /** The runs in which a requested rare-event simulation fell back to plain Monte Carlo. */
   readonly fellBack: number;
 }
 
-/** Asks so many times with different seeds. */
+/** Measures how often each metric's interval contains its reference value, over runs with different seeds. */
 export function coverage(
   text: string,
   method: Sampling,

@@ -4,19 +4,19 @@ import { clopperPearson } from "../../../src/kernel/statistics/shares/clopperPea
 import { coverage, MODELS, truthOf } from "./coverage.js";
 
 /*
- * A part of the table that `npm run bench:coverage` prints (bench/coverage.md): 95 % intervals hold the known value in 92.6 to 97.5 % of
- * runs. An interval that always holds it is as wrong as one that seldom does: it is too long.
+ * Checks part of the table that `npm run bench:coverage` prints (bench/coverage.md): 95% intervals contain the known
+ * value in 92.6 to 97.5% of runs. An interval that always does is too wide, which is as wrong as one that seldom does.
  */
 const [LEAST, MOST] = [0.926, 0.975];
-/** Activities of a run at most: what a person gets who waits a tenth of a second. */
+/** The event budget of a run, which takes about a tenth of a second. */
 const WORK = { maxEvents: 120_000 };
-/** Of the band only what chance does not explain is outside: once in five hundred. */
+/** Coverage counts as outside the band only if chance would explain that at most once in five hundred. */
 const LEVEL = 0.998;
 
 const frequent = Object.entries(MODELS).filter(([name]) => /^(one server|n\+1)/.test(name));
 
-describe("of 200 runs, every figure's intervals hold what is known of it", () => {
-  it.each(frequent)("%s, by ordinary simulation", (_, text) => {
+describe("every metric's confidence intervals have the nominal coverage over 200 runs", () => {
+  it.each(frequent)("%s, by plain Monte Carlo", (_, text) => {
     const { cells } = coverage(text, "crude", 200, truthOf(text, 8_000_000), WORK);
     const judged = cells.filter(({ runs }) => runs >= 100);
     expect(judged.map(({ figure }) => figure)).toContain("mission.downtime");
@@ -29,7 +29,7 @@ describe("of 200 runs, every figure's intervals hold what is known of it", () =>
   });
 });
 
-it("told to accelerate where outages are frequent, it says that it does not", () => {
+it("a requested rare-event simulation falls back, and says so, if outages are frequent", () => {
   const text = MODELS["3 of 5, 50 h / 10 h, 2 crews"]!;
   const { fellBack, cells } = coverage(text, "accelerated", 12, truthOf(text, 1_000_000), WORK);
   expect(fellBack).toBe(12);

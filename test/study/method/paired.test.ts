@@ -10,10 +10,10 @@ coverage: 100%
 `;
 const inZones = `${pair}sites: [{name: a, kind: zone, nodes: 1, life: 100000y}, {name: b, kind: zone, nodes: 1, fails: false}]\n`;
 
-it("designs that forget their start after different times are still compared over the same years", () => {
+it("designs with different warm-ups are still compared over the same years", () => {
   const { results, differences } = compare([pair, inZones], {}, { method: "crude", replications: 100 });
   const width = ({ low, high }: { low: number; high: number }) => high - low;
-  // All that is different is a failure of a zone in a hundred thousand years: what the pairs meet is the same.
+  // They differ only by a zone failure every hundred thousand years, so both pairs see the same failures.
   expect(width(differences[0]!.outagesPerYear)).toBeLessThan(width(results[0]!.outagesPerYear) / 10);
   expect(Math.abs(differences[0]!.outagesPerYear.mean!)).toBeLessThan(0.01);
 });

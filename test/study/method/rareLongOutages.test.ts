@@ -3,8 +3,9 @@ import { simulate } from "../../../src/index.js";
 import { evaluateLongRun } from "../../scenario/answered.js";
 
 /**
- * Most outages are restarts of three seconds, five a year; most of the downtime is two servers in repair at once, every 2 200 years.
- * By hand: the repairs are independent, and each takes a share r/(r + 5 y) of a server's time; restarts and takeovers beside that.
+ * Most outages are three-second restarts, five a year, but most downtime comes from both servers being in repair at
+ * once, every 2,200 years. By hand: repairs are independent and each takes a share r/(r + 5 y) of a server's time;
+ * restarts and failovers add to that.
  */
 const pair = `
 architecture: active-passive
@@ -23,8 +24,8 @@ const YEAR = 8766 * 3600;
 const inRepair = 50 / (50 + 5 * 8766);
 const unavailability = inRepair * inRepair + (5 * 3 + 0.2 * 1) / YEAR;
 
-describe("outages too rare to be met at first, which make up most of the downtime", () => {
-  it.each(["crude", "auto"] as const)("are in the interval: %s", { tags: "deep" }, (method) => {
+describe("outages that are too rare to be observed early but make up most of the downtime", () => {
+  it.each(["crude", "auto"] as const)("are covered by the confidence interval: %s", { tags: "deep" }, (method) => {
     const held = Array.from({ length: 6 }, (_, seed) => {
       const { low, high } = simulate(
         pair,
@@ -33,32 +34,32 @@ describe("outages too rare to be met at first, which make up most of the downtim
       ).unavailability;
       return low <= unavailability && unavailability <= high;
     });
-    // Of six intervals at 95 % fewer than four hold once in 450 times.
+    // Fewer than four of six 95% intervals contain the true value only once in 450 times.
     expect(held.filter(Boolean).length).toBeGreaterThanOrEqual(4);
   });
 
-  it("are in the interval of a run that is too short to meet one", () => {
+  it("are covered by the interval of a run that is too short to observe one", () => {
     const short = simulate(pair, {}, { method: "crude", replications: 40 });
     expect(short.outageDuration?.max).toBeLessThan(60);
     expect(short.unavailability.mean).toBeLessThan(unavailability / 2);
     expect(short.unavailability.high).toBeGreaterThan(unavailability);
   });
 
-  it("take one of many services, unless something could strike all", () => {
+  it("affect only one of many services, unless a common cause could hit all", () => {
     const upper = (more: string) => {
       const text = `architecture: n+1\nnodes: 100\nhorizon: 1y\n${more}`;
       const { perService, unavailability } = simulate(text, {}, { method: "crude", replications: 60 });
       const room = ({ mean, high }: { mean: number | null; high: number }) => high / (mean ?? 0) - 1;
       return [room(perService.unavailability), room(unavailability)] as const;
     };
-    // Of all services at least one is down as often as each of the 99 is, all added up: both are known alike.
+    // The time in which any service is down is the sum over the 99 services, so both have the same relative precision.
     const [each, all] = upper("");
     expect(each).toBeLessThan(1.2 * all);
     const [struck] = upper("commonCause: {every: 10000y}");
     expect(struck).toBeGreaterThan(2 * all);
   });
 
-  it("are in what may be unplanned where only planned ones were seen", { tags: "deep" }, () => {
+  it("are covered by the bound on unplanned downtime if only planned outages were observed", { tags: "deep" }, () => {
     const text = `
 architecture: active-active
 nodes: 2
@@ -71,7 +72,7 @@ maintenance: [{kind: standstill, every: 91d, takes: 2h}]
     expect(short.unplanned.high).toBeGreaterThan(evaluateLongRun(text, { method: "exact" }).unplanned.mean!);
   });
 
-  it("take no more than all the time there is, however little was seen", () => {
+  it("never push an upper bound above 100%, however little was observed", () => {
     const text = `architecture: orchestrated
 nodes: 2
 pods: {count: 2, perNode: 2, need: 1}
@@ -81,7 +82,8 @@ detection: {exponential: 10min}
 takeover: {exponential: 20min}
 coverage: 90%
 manualRecovery: {exponential: 2h}`;
-    // Both pods are soon on one node for good; in few replications they are not yet, and hardly anything is seen of that.
+    // Both pods soon end up on one node for good. Only a few replications still have them apart, so that state is
+    // hardly observed.
     const { degraded } = simulate(text, {}, { method: "crude", level: 0.999, precision: 0.03, maxEvents: 1e6 });
     expect(degraded.mean).toBeLessThan(1e-5);
     expect(degraded.high).toBeLessThanOrEqual(1);

@@ -26,18 +26,18 @@ coverage: 100%
 `;
 const LASTS = server("{exponential: 1000000y}", "1h");
 
-// Ten years hold once or twice what comes every eight: which of them is a matter of when they begin.
-it.each([1, 3, 8])("a day of planned work every %d years takes its share of ten", (years) => {
+// Ten years contain an eight-yearly event once or twice, depending on when they start.
+it.each([1, 3, 8])("a day of planned work every %d years gives its long-run share over a ten-year horizon", (years) => {
   const { planned } = simulated(`${LASTS}maintenance: [{kind: patching, every: ${years}y, takes: 1d}]\n`);
   expectKnown(planned, (24 * 3600 * YEAR) / (years * YEAR + 24));
 });
 
-it("a server that lasts seven years to the day is down ten days in each seven", () => {
+it("a server with a lifetime of exactly seven years is down ten days in each cycle", () => {
   expectKnown(simulated(server("{deterministic: 7y}", "10d")).unavailability, 10 / (7 * 365.25 + 10));
 });
 
 it.each(["deterministic: 5y", "weibull: {mean: 5y, shape: 30}"])(
-  "in the long run servers are of all ages, with lives that are %s too",
+  "in the steady state servers have all ages, even with lifetimes that are %s",
   { tags: "deep" },
   (life) => {
     const three = server(`{${life}}`, "{exponential: 10d}").replace(
@@ -47,13 +47,14 @@ it.each(["deterministic: 5y", "weibull: {mean: 5y, shape: 30}"])(
     const { unavailability, mission } = simulated(three);
     const down = 10 / (5 * 365.25 + 10);
     expectKnown(unavailability, 3 * down ** 2 * (1 - down) + down ** 3);
-    // New together they fail together, the first time at least: until the second of three repairs is over, where a life is to the day.
+    // Servers that start new together fail together, at least the first time. With a fixed lifetime the outage lasts
+    // until the second of three repairs ends.
     if (life.startsWith("det")) expectKnown(mission!.downtime, (10 / 3 + 10 / 2) * 24 * 3600);
   },
 );
 
-// Who serves now is not who served first: each moment at which that changes comes once in years.
-it("a pair in two zones, one of which never fails, mostly serves there", { tags: "deep" }, () => {
+// The active node in the steady state is not the initial one, and it changes only once in years.
+it("a pair in two zones, one of which never fails, mostly serves from that one", { tags: "deep" }, () => {
   const zones = `architecture: active-passive
 nodes: 2
 standby: cold
@@ -65,11 +66,11 @@ detection: immediate
 takeover: 1min
 coverage: 100%
 `;
-  // It leaves a 1.1 times a year and b 0.1 times, so that it is in a for a twelfth of the time.
+  // The service leaves a 1.1 times a year and b 0.1 times, so it is in a for a twelfth of the time.
   expectKnown(simulated(zones).outagesPerYear, (1 / 12) * 1.1 + (11 / 12) * 0.1);
 });
 
-it("three pods on three nodes with room for two are soon on two of them", () => {
+it("three pods on three nodes with room for two each soon end up on two nodes", () => {
   const pods = `architecture: orchestrated
 nodes: 3
 pods: {count: 3, perNode: 2, need: 3}

@@ -7,14 +7,14 @@ import { answerStack } from "../../../src/study/stack/stackAnswer.js";
 
 loadCatalogue();
 
-/** A clock that moves on by a millisecond whenever somebody looks at it. */
+/** Creates a clock that advances by a millisecond on every read. */
 function looked(milliseconds: number): Pick<Ask, "left" | "goOn"> {
   let left = milliseconds;
   return { left: () => --left, goOn: () => --left > 0 };
 }
 
 describe("a time limit", () => {
-  it("ends a number of replications too, says so, and by the length of these the same are made again", () => {
+  it("also ends a fixed number of replications, says so, and can be replayed from the reported length", () => {
     const { scenario, design } = questionFrom("architecture: n+1\nnodes: 4", {});
     const ask: Ask = { ...DEFAULT_ASK, method: "crude", replications: 5_000 };
     const cut = answer(scenario, design, { ...ask, ...looked(60) });
@@ -26,12 +26,12 @@ describe("a time limit", () => {
       expect(again[figure]).toEqual(cut[figure]);
   });
 
-  it("ends the search for a chain with what would help", () => {
+  it("ends the generation of a chain with advice", () => {
     const { scenario, design } = questionFrom("architecture: n+1\nnodes: 5", {});
     expect(() => answer(scenario, design, { ...DEFAULT_ASK, method: "exact", ...looked(2) })).toThrow(/--max-time/);
   });
 
-  it("is shared by the services of a stack, each of which has an answer", () => {
+  it("is shared among the services of a stack, each of which gets a result", () => {
     const services = Array.from({ length: 20 }, (_, i) => `    s${i}: {architecture: active-passive, nodes: 2}`);
     const question = stackFrom(["stack:", "  services:", ...services].join("\n"), {});
     const { services: found } = answerStack(question, { ...DEFAULT_ASK, ...looked(100) });

@@ -8,17 +8,20 @@ import { OF_ANY_KIND, randomCluster } from "../../solvers/randomClusters.js";
 
 const modelOf = (text: string) => questionFrom(text, {}).design.model;
 
-it("six nodes that fail in three ways have 12 over 6 states at least", () => {
+it("six nodes with three failure modes have at least C(12, 6) states", () => {
   expect(fewestStates(modelOf("{architecture: n+1, nodes: 6}"))).toBe(924);
 });
 
-it("a chain is not worth a try where it has too many for sure", () => {
+it("a chain is hardly attempted if it is certain to exceed the state limit", () => {
   const model = modelOf("{architecture: n+1, nodes: 6}");
   expect(worthTrying(model, 924)).toBe(924);
   expect(worthTrying(model, 923)).toBeLessThan(8);
 });
 
-/** Asserts that `fewestStates` is a lower bound for random clusters, and returns how many of them were small enough to check. */
+/**
+ * Asserts that `estimateMinChainStates` is a lower bound for random clusters, and returns how many of them were small
+ * enough to check.
+ */
 function checkLowerBound(numRuns: number): number {
   const models = fc
     .sample(randomCluster(OF_ANY_KIND, 5, ["patroni", "kubernetes"]), { seed: 8, numRuns })
@@ -34,6 +37,6 @@ it("the estimated number of states is a lower bound for a few random clusters", 
   expect(checkLowerBound(20)).toBeGreaterThan(1);
 });
 
-it("no chain has fewer states than is said of it", { tags: "deep" }, () => {
+it("no chain has fewer states than its lower bound", { tags: "deep" }, () => {
   expect(checkLowerBound(120)).toBeGreaterThan(10);
 });

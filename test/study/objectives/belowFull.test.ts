@@ -3,7 +3,7 @@ import { answer, designOf } from "../../../src/study/answer.js";
 import { DEFAULT_ASK } from "../../../src/study/method/ask.js";
 import { scenario } from "../../scenario/catalogue.js";
 
-test("below full service is down or degraded: where neither was seen, its bound is no worse than theirs together", () => {
+test("if neither outage nor degradation was observed, the bound on time below full service is at most the sum of their bounds", () => {
   const quiet = [
     "architecture: active-active",
     "nodes: 4",

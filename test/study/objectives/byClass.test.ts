@@ -16,7 +16,7 @@ function ask(text: string, how: Partial<Ask> = {}): Result {
   });
 }
 
-/** One server on which a process crashes and a board burns out: only one at a time, each mended after an exponential time. */
+/** One server with process crashes and board failures, one at a time, each with an exponential repair time. */
 const server = (objectives: string) => `architecture: single
 node:
   failures:
@@ -29,8 +29,8 @@ horizon: 20y
 objectives: ${objectives}
 `;
 
-describe("a recovery time for each class of disruption", () => {
-  it("is violated as often as that class has longer outages: λ·e^(−RTO/repair) of the time that it is up", () => {
+describe("an RTO per disruption class", () => {
+  it("is violated at the rate of that class's longer outages: λ·e^(−RTO/repair) times the availability", () => {
     for (const method of ["crude", "accelerated"] as const) {
       const { rto } = ask(server("{rto: {application: 2h, node: 30h}}"), { method, replications: 30, level: 0.9999 });
       const up = 1 / (1 + 1 / 300 + 20 / 1200);
@@ -47,7 +47,7 @@ describe("a recovery time for each class of disruption", () => {
     }
   });
 
-  it("is judged by itself: the crash within an hour is kept, the board within an hour is not", () => {
+  it("is judged separately for each class", () => {
     const { rto, objectives } = ask(server("{rto: {application: 20h, node: 1h}}"));
     expect(rto).toMatchObject({ objective: null, verdict: "missed", outOfScope: ["zone", "region", "corruption"] });
     expect(rto!.byClass).toMatchObject({ application: { verdict: "met" }, node: { verdict: "missed" } });
@@ -57,7 +57,7 @@ describe("a recovery time for each class of disruption", () => {
     ]);
   });
 
-  it("is undecided where nothing of that class can happen, never met", () => {
+  it("is inconclusive, never met, for a class that the model lacks", () => {
     const { rto, rpo, objectives } = ask(server("{rto: {application: 20h, region: 1y}, rpo: {corruption: 1y}}"));
     expect(rto!.byClass!.region).toMatchObject({ inModel: false, verdict: "undecided" });
     expect([rto!.verdict, rpo!.verdict]).toEqual(["undecided", "undecided"]);
@@ -65,7 +65,7 @@ describe("a recovery time for each class of disruption", () => {
   });
 });
 
-/** What brings outages of every class, and in every way: lost slots, halts, groups without quorum, sites that take over. */
+/** Designs with outages of every class and mechanism: lost slots, halts, lost quorum and site failovers. */
 const DESIGNS = {
   "two regions, storage and a bad release": `architecture: active-passive
 nodes: 2
@@ -86,8 +86,8 @@ sites: [{name: a, kind: region, nodes: 2, life: 1y}, {name: b, kind: region, nod
 replication: {mode: sync}`,
 };
 
-describe("classes of disruption", () => {
-  it.each(Object.entries(DESIGNS))("share out the violations of one time for all: %s", (_, design) => {
+describe("disruption classes", () => {
+  it.each(Object.entries(DESIGNS))("partition the violations of a single RTO: %s", (_, design) => {
     const each = DISRUPTION_CLASSES.map((of) => `${of}: 1min`).join(", ");
     const whole = ask(`${design}\nobjectives: {rto: 1min}`).rto!;
     const parts = ask(`${design}\nobjectives: {rto: {${each}}}`).rto!;
@@ -97,7 +97,7 @@ describe("classes of disruption", () => {
     expect(parts.yearWithout).toEqual(whole.yearWithout);
   });
 
-  it("are told apart where two failures have one name", () => {
+  it("are distinguished when two failures have the same name", () => {
     const text = `architecture: single
 node: {failures: {power: {life: 300h, repair: 1h}}}
 sites: [{name: hall, kind: power, nodes: 1, life: 300h, repair: 5h}]
@@ -110,7 +110,7 @@ objectives: {rto: {node: 1min, zone: 1min}}`;
   });
 });
 
-describe("a recovery point for each class of disruption", () => {
+describe("an RPO per disruption class", () => {
   const pair = (rpo: string) => `architecture: active-passive
 nodes: 2
 node: {failures: {hardware: {life: {exponential: 1000h}, repair: {exponential: 1h}}}}
@@ -122,15 +122,15 @@ backup: {every: 24h, takes: 3h}
 objectives: {rpo: ${rpo}}
 `;
 
-  it("is that of the copy which is left: spoilt data comes from the backup, a lost node leaves shared storage", () => {
+  it("uses the surviving copy: the backup after corruption, and shared storage after a node loss", () => {
     const { byClass, verdict } = ask(pair("{node: 0s, corruption: 15h}"), { method: "exact" }).rpo!;
     expect(byClass!.node).toMatchObject({ verdict: "met", violationsPerYear: { mean: 0 } });
-    // Copies are 3 to 27 h old, each age alike: half of them older than 15 h, once in 960 + 10 + 30 h.
+    // Backup age is uniform between 3 and 27 h, so half exceed 15 h. Corruption occurs once in 960 + 10 + 30 h.
     expect(byClass!.corruption!.violationsPerYear.mean! / (HOURS_A_YEAR / 1000 / 2)).toBeCloseTo(1, 6);
     expect(verdict).toBe("missed");
   });
 
-  it("of what shared storage itself loses is the backup's, by class as for all", () => {
+  it("uses the backup when shared storage fails, both per class and overall", () => {
     const disk =
       "storage: {kind: raid, units: 1, survives: 0, life: {exponential: 990h}, restore: {exponential: 10h}, head: none}\n";
     const shared = (rpo: string) =>
@@ -140,7 +140,7 @@ objectives: {rpo: ${rpo}}
     expect(shared("{node: 15h}").byClass!.node!.violationsPerYear.mean! / halfTheLosses).toBeCloseTo(1, 6);
   });
 
-  it("is the lag of a standby that follows, whose age has its own law", () => {
+  it("uses the lag distribution of an asynchronous standby", () => {
     const text = `${pair("{node: 60s, corruption: 30h}")}replication: {mode: async, lag: {exponential: 60s}}\n`;
     const { byClass } = ask(text, { method: "exact" }).rpo!;
     const all = ask(text.replace(/corruption: \{every.*\n/, "").replace(/rpo: .*\}/, "rpo: 0s}"), { method: "exact" })
@@ -151,7 +151,7 @@ objectives: {rpo: ${rpo}}
   });
 });
 
-describe("an objective by class that is wrong", () => {
+describe("an invalid per-class objective", () => {
   it.each([
     ["{region: 2h, nod: 30s}", /objectives\.rto\.nod: unknown key.*try "node"/],
     ["{hardware: 30s}", /objectives\.rto\.hardware: unknown key/],
@@ -165,7 +165,7 @@ describe("an objective by class that is wrong", () => {
     expect(found[0]).toMatch(message);
   });
 
-  it("means nothing to a drill, which plays one fault", () => {
+  it("is rejected in a drill, which injects one fault", () => {
     const text = "drill: {platform: etcd, fault: kill}\nobjectives: {rto: {node: 30s}}\n";
     expect(problems(text)).toEqual([expect.stringMatching(/objectives\.rto: is by class.*\(such as 30s\)/)]);
   });

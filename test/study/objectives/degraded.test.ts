@@ -10,11 +10,11 @@ import { scenario } from "../../scenario/catalogue.js";
 const NODES =
   "node: {failures: {hardware: {life: 99h, repair: {exponential: 1h}, detection: immediate}}}\ncrews: unlimited\n" +
   "takeover: immediate\ncoverage: 100%\nstate: stateless\n";
-/** Two carry the demand, one is enough to be up. */
+/** Two nodes carry the demand, and one is enough to be up. */
 const LOAD = "demand: 3000/s, capacityPerNode: 1500/s, minimum: 50%";
 const DOWN = 0.01;
 
-/** Share of time in which exactly one of so many nodes is up: n·a·(1 − a)ⁿ⁻¹. */
+/** The fraction of time in which exactly one of `nodes` is up: n·a·(1 − a)ⁿ⁻¹. */
 const oneUp = (nodes: number): number => nodes * (1 - DOWN) * DOWN ** (nodes - 1);
 
 const design = (nodes: number, degraded: string) => {
@@ -28,18 +28,18 @@ const solved = (nodes: number, degraded: string) => {
   return answer(scenario, found, { ...DEFAULT_ASK, method: "exact" });
 };
 
-/** A share as so many hours a month. */
+/** Formats a fraction of time as hours per month. */
 const hours = (share: number): string => `${(share * YEAR) / 12 / 3600}h/month`;
 
-describe("time with less than the demand served is held to what is tolerated", () => {
-  test("the figure is the closed form, and the verdict turns there", () => {
+describe("the degraded-time objective", () => {
+  test("the metric matches the closed form, and the verdict changes there", () => {
     expect(solved(3, "1h/month").degraded.mean).toBeCloseTo(oneUp(3), 12);
     const verdict = (most: number) => solved(3, hours(most)).objectives.map(({ name, verdict }) => [name, verdict]);
     expect(verdict(1.001 * oneUp(3))).toEqual([["degraded", "met"]]);
     expect(verdict(0.999 * oneUp(3))).toEqual([["degraded", "missed"]]);
   });
 
-  test("a simulation leaves it undecided where its interval lies across", () => {
+  test("a simulation is inconclusive if its confidence interval contains the limit", () => {
     const { scenario, design: found } = design(3, hours(oneUp(3)));
     const few = answer(scenario, found, { ...DEFAULT_ASK, method: "crude", replications: 5 });
     expect(few.degraded.low).toBeLessThan(oneUp(3));
@@ -57,14 +57,14 @@ describe("a plan", () => {
   const needs = (degraded: string) =>
     `${NODES}needs: {services: [{kind: stateless, ${LOAD}}], objectives: {degraded: ${degraded}}, constraints: {architectures: [active-active], maxNodes: 3}}`;
 
-  test("takes as many nodes as keep it", { tags: "deep" }, () => {
+  test("recommends as many nodes as the limit requires", { tags: "deep" }, () => {
     const nodesFor = (most: number) => planOf(needs(hours(most))).recommendation?.candidate.nodes;
     expect(nodesFor(1.001 * oneUp(2))).toBe(2);
     expect(nodesFor(0.999 * oneUp(2))).toBe(3);
     expect(nodesFor(1.001 * oneUp(3))).toBe(3);
   });
 
-  test("says how much would have to be tolerated where nothing keeps it", () => {
+  test("says how much degraded time to allow if nothing meets the limit", () => {
     const { obstacle, candidates } = planOf(needs(hours(0.5 * oneUp(3))));
     const [nearest] = obstacle?.relaxations ?? [];
     expect(nearest).toMatchObject({ objective: "degraded", to: expect.stringContaining("active-active/3") });

@@ -23,7 +23,7 @@ function ask(text: string, how = {}) {
 
 const quick = "detection: immediate\ntakeover: immediate\ncoverage: 100%\n";
 
-/** One server, two kinds of trouble. */
+/** One server with two failure modes. */
 const server = (life: string, objectives: string, process = "5d") => `architecture: single
 node:
   failures:
@@ -35,8 +35,8 @@ objectives: ${objectives}
 
 const REPAIRED_IN_TWO_HOURS = 1 - Math.exp(-2);
 
-describe("an objective is judged by what happens after a disruption", () => {
-  it.each(["300d", "30y"])("however seldom that is: a board that fails every %s", (life) => {
+describe("an objective is judged per disruption", () => {
+  it.each(["300d", "30y"])("however rare it is: a board that fails every %s", (life) => {
     const { rto } = ask(server(life, "{rto: {node: 2h}}", "1000y"), { replications: life === "30y" ? 800 : 30 });
     const { kept } = rto!.byClass!.node!;
     expect(kept.low).toBeLessThan(REPAIRED_IN_TWO_HOURS);
@@ -45,12 +45,12 @@ describe("an objective is judged by what happens after a disruption", () => {
     expect(rto!.verdict).toBe("missed");
   });
 
-  it("and by years where that is asked: nineteen of twenty pass without a failure", () => {
+  it("or per year if requested: nineteen years in twenty have no failure", () => {
     const seldom = server("30y", "{rto: {node: 2h}, compliance: {years: 90%}}");
     expect(ask(seldom).rto!.verdict).toBe("met");
   });
 
-  it("one time for all is one for each class: many harmless restarts hide no lost board", () => {
+  it("a single RTO applies to each class, so harmless restarts do not hide a board failure", () => {
     const { rto, objectives } = ask(server("300d", "{rto: 15min}"));
     expect(rto).toMatchObject({ least: "node", verdict: "missed" });
     expect(rto!.withinShare!.low).toBeGreaterThan(0.97);
@@ -58,9 +58,9 @@ describe("an objective is judged by what happens after a disruption", () => {
     expect(objectives[0]!.got).toMatch(/% \(node\)$/);
   });
 
-  it("what goes on meanwhile is kept: of three nodes one may fail", { tags: "deep" }, () => {
-    // A second node fails before the first is back: 2λ/(2λ + μ) of the first failures are followed by one, which lasts e^−(2μ·1 h) beyond an hour
-    // with two crews; disruptions are both failures.
+  it("a failure that the service rides through counts as met: one of three nodes may fail", { tags: "deep" }, () => {
+    // A fraction 2λ/(2λ + μ) of first failures is followed by a second before the repair ends. With two crews, that
+    // outage exceeds an hour with probability e^−(2μ·1 h). Both failures count as disruptions.
     const pool = `architecture: active-active
 nodes: 3
 service: {need: 2}
@@ -70,7 +70,7 @@ ${quick}objectives: {rto: 1h}
 `;
     const [fails, mended] = [1 / 100, 1 / 10];
     const second = (2 * fails) / (2 * fails + mended);
-    // Up with all three, up with two; a disruption in either.
+    // The service is up with three nodes or with two, and a disruption can occur in either state.
     const perFirst = 1 / (1 - second);
     const late = Math.exp(-2 * mended) * second * perFirst;
     const struck = 1 + second * perFirst;
@@ -82,7 +82,7 @@ ${quick}objectives: {rto: 1h}
     }
   });
 
-  it("a backup of last night keeps no hour, however seldom it is needed", () => {
+  it("a nightly backup misses an RPO of one hour, however rarely it is needed", () => {
     const rebuilt = (rpo: string) =>
       ask(`architecture: backup-and-restore
 node: {failures: {board: {life: {exponential: 50y}, repair: {exponential: 1h}}}}
@@ -102,7 +102,7 @@ objectives: {rpo: ${rpo}}
       "work that is planned beside them",
       "architecture: active-passive\nmaintenance: [{kind: patching, every: {exponential: 500h}, takes: {exponential: 1h}}]",
     ],
-  ])("a solved chain counts the same disruptions: %s", (_, text) => {
+  ])("the Markov solver counts the same disruptions as a simulation: %s", (_, text) => {
     const found = designOf(scenario(`${text}\nhorizon: 20y\n`));
     if ("complaints" in found) throw new Error(JSON.stringify(found.complaints));
     const { model } = found.design;
@@ -116,10 +116,10 @@ objectives: {rpo: ${rpo}}
     }
   });
 
-  it("services that are struck at one moment tell no more than one", () => {
+  it("services hit by the same fault count as one observation", () => {
     const alone = keptAfter({ incidents: 50, strikes: 50 }, 5, 0.95)!;
     const together = keptAfter({ incidents: 50, strikes: 10 }, 5, 0.95)!;
-    // Clopper and Pearson's tables: 45 of 50, and 9 of 10.
+    // From Clopper and Pearson's tables: 45 of 50, and 9 of 10.
     expect([alone.low, alone.high].map((end) => Number(end.toFixed(4)))).toEqual([0.7819, 0.9667]);
     expect([together.low, together.high].map((end) => Number(end.toFixed(4)))).toEqual([0.555, 0.9975]);
     expect([alone.mean, together.mean]).toEqual([0.9, 0.9]);

@@ -62,7 +62,7 @@ describe("an RTO judged from drill results", () => {
 
   it("is inconclusive by years too", () => {
     const { rto } = run(twoRegions(DRILLS, "{rto: {region: 2h}, compliance: {years: 90%}}"));
-    // Up to 63% of half a region loss a year may be late.
+    // Of 0.5 region losses a year, up to 63% may be late.
     expect(rto!.yearWithout.low).toBeCloseTo(Math.exp(-0.5 * (1 - 0.05 ** (1 / 3))), 1);
     expect(rto!.verdict).toBe("undecided");
   });
@@ -92,7 +92,7 @@ ${fields}`;
 node: {failures: {hardware: {life: 1y, repair: {empirical: [2h, 6h, 10h]}}}}
 horizon: 100y
 objectives: {availability: ${target}}`).objectives[0]!;
-    // 6 h a year are 99.93%; Student's t allows a mean of 6 + 2.92 × 4 / √3 = 12.7 h, or 99.855%.
+    // 6 h a year is 99.93%; Student's t allows a mean of 6 + 2.92 × 4 / √3 = 12.7 h, or 99.855%.
     expect(server("99.9%")).toMatchObject({ verdict: "undecided", got: expect.stringContaining("3 measurements") });
     expect(server("99.8%").verdict).toBe("met");
   });

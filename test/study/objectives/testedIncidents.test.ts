@@ -115,7 +115,7 @@ describe("the planner counts the same incidents", () => {
   });
 });
 
-describe("lost members do not make up for outages that redundancy cannot prevent", () => {
+describe("tolerated member losses do not offset outages that redundancy cannot prevent", () => {
   const pool = `architecture: active-active
 nodes: 3
 node: {failures: {process: {class: application, life: 10d, repair: 10s}}}

@@ -9,20 +9,20 @@ import { scenario } from "../../scenario/catalogue.js";
 
 const asked = (rpo: string, more = ""): Scenario =>
   scenario(`architecture: active-passive\nnodes: 2\nobjectives: {rpo: ${rpo}}\n${more}`);
-/** Four times a year something strikes. */
+/** Four disruptions a year. */
 const incidents = () => exactly(4);
 const never = { incidents, dataLosses: () => exactly(0), splits: UNKNOWN };
 const twiceAYear = { incidents, dataLosses: () => exactly(0), splits: { mean: 2, low: 1.5, high: 2.6, level: 0.95 } };
 
-describe("the recovery point", () => {
-  it("of shared storage is lost by two writers: without any tolerance each time, e⁻² of the years without", () => {
+describe("the RPO", () => {
+  it("of zero on shared storage is violated by every split brain, leaving e⁻² of the years without one", () => {
     const result = rpoResult(asked("0s"), "shared", twiceAYear, ["node"])!;
     expect(result.violationsPerYear).toEqual(twiceAYear.splits);
     expect(result.yearWithout.mean).toBeCloseTo(0.1353352832, 9);
     expect(result.verdict).toBe("missed");
   });
 
-  it("of a copy that lags is lost by two writers too: both add up", () => {
+  it("of a lagging replica is violated by both lag and split brains", () => {
     const copy = asked("60s", "replication: {mode: async, lag: {exponential: 60s}}");
     const both = rpoResult(copy, "copy", { ...twiceAYear, dataLosses: () => exactly(3) }, ["node"])!;
     expect(both.violationsPerYear.mean).toBeCloseTo(3 * Math.exp(-1) + 2, 9);
@@ -32,7 +32,7 @@ describe("the recovery point", () => {
     ).toBeCloseTo(3 * Math.exp(-1), 9);
   });
 
-  it("where some loss is allowed, they are a bound, and the objective cannot be called missed", () => {
+  it("that allows some loss treats split brains as an upper bound, so it cannot be called missed", () => {
     const result = rpoResult(asked("1h"), "shared", twiceAYear, ["node"])!;
     expect(result.violationsPerYear).toMatchObject({ mean: null, low: 0, high: 2.6 });
     expect(result.yearWithout).toMatchObject({ mean: null, high: 1 });
@@ -41,7 +41,7 @@ describe("the recovery point", () => {
     expect(rpoResult(asked("1h"), "shared", seldom, ["node"])!.verdict).toBe("met");
   });
 
-  it("holds where a majority has every write, or where nothing could divide the nodes", () => {
+  it("is met if a majority has every write, or if the nodes cannot be partitioned", () => {
     for (const result of [
       rpoResult(asked("0s"), "replicas", twiceAYear, ["node"]),
       rpoResult(asked("0s"), "shared", never, ["node"]),
@@ -50,14 +50,14 @@ describe("the recovery point", () => {
     }
   });
 
-  it("of a backup every day that takes 2 h: an objective of 14 h is missed half the time", () => {
+  it("of 14 h is missed half the time by a daily backup that takes 2 h", () => {
     const daily = asked("14h", "backup: {every: 24h, takes: 2h}\n");
     const result = rpoResult(daily, "backup", { ...never, dataLosses: () => exactly(3) }, ["node"])!;
     expect(result.violationsPerYear.mean).toBeCloseTo(1.5, 12);
     expect(result.lossPerIncident!.mean.mean).toBe(14 * 3600);
   });
 
-  it("is not judged where nothing is asked; the age of a backup is told all the same", () => {
+  it("is not judged if none is stated, but the backup age is still reported", () => {
     const unasked = scenario("architecture: active-passive\nnodes: 2\n");
     for (const point of ["shared", "replicas", "none"] as const)
       expect(rpoResult(unasked, point, never, ["node"])).toBeNull();
@@ -65,12 +65,12 @@ describe("the recovery point", () => {
     expect(rpoResult(unasked, "backup", never, ["node"])!.lossPerIncident!.max).toBeGreaterThan(0);
   });
 
-  it("is of no concern to what keeps nothing", () => {
+  it("does not apply to a stateless service", () => {
     expect(rpoResult(asked("1h", "state: stateless\n"), "shared", twiceAYear, ["node"])).toBeNull();
   });
 });
 
-describe("what came out of an objective is never told as all or none", () => {
+describe("compliance is never reported as exactly 100% or 0%", () => {
   const { objectives } = asked("1h, compliance: {years: 90%}");
   const got = (yearWithout: Estimate) => {
     const result = { objective: 60, from: "disruption" as const, at: null, violationsPerYear: UNKNOWN };
@@ -82,7 +82,7 @@ describe("what came out of an objective is never told as all or none", () => {
     [{ mean: null, low: 0, high: 0.002, level: 0.95 }, "at most 0.2% of years without a violation"],
     [{ mean: 0.9, low: 0.85, high: 0.95, level: 0.95 }, "85% to 95% of years without a violation"],
   ])("%j", (estimate, words) => expect(got(estimate)).toBe(words));
-  it("and what nobody followed is not known", () => {
+  it("is reported as unknown if outages were not tracked", () => {
     expect(got({ mean: null, low: 0, high: 1, level: 1 })).toMatch(/^not known: simulate/);
   });
 });

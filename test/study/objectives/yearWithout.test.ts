@@ -1,7 +1,8 @@
 import { expect, it } from "vitest";
 import { evaluateLongRun } from "../../scenario/answered.js";
 
-// While one node is repaired for weeks, each hang of the other one is a violation: they come in bunches of two or three.
+// While one node is in repair for weeks, each hang of the other is a violation, so violations come in clusters of two
+// or three.
 const BUNCHED = `architecture: n+1
 nodes: 2
 state: stateless
@@ -21,18 +22,18 @@ function answered(method: "crude" | "accelerated", replications: number) {
   return rto!;
 }
 
-it("a year without a violation is as likely accelerated as counted year by year, though violations come in bunches", {
+it("rare-event simulation and plain Monte Carlo agree on the probability of a violation-free year, even if violations cluster", {
   tags: "deep",
 }, () => {
   const counted = answered("crude", 4000).yearWithout;
   const { yearWithout, violationsPerYear } = answered("accelerated", 2000);
   const error = Math.hypot(counted.high - counted.low, yearWithout.high - yearWithout.low) / (2 * 1.96);
   expect(Math.abs(yearWithout.mean! - counted.mean!)).toBeLessThan(3.3 * error);
-  // The case tells: had they come one by one, it would be far off.
+  // The test is discriminating: assuming Poisson violations would be far off.
   expect(Math.abs(Math.exp(-violationsPerYear.mean!) - counted.mean!)).toBeGreaterThan(10 * error);
 });
 
-it("a service that is down for centuries violates its objective in each of these years, not only in that in which it was lost", () => {
+it("an outage that lasts centuries violates the RTO in each of those years, not only in the first", () => {
   const text = `architecture: single
 node: {failures: {hardware: {life: {exponential: 1y}, repair: {exponential: 300y}}}}
 detection: immediate
@@ -41,12 +42,12 @@ coverage: 100%
 objectives: {rto: 1h}
 `;
   const { rto } = evaluateLongRun(text, { method: "crude", replications: 300 });
-  // Up for one year in 301, and seldom for a whole one.
+  // Up for one year in 301, and rarely for a whole one.
   expect(rto!.yearWithout.high).toBeLessThan(0.01);
   expect(rto!.verdict).toBe("missed");
 });
 
-it("where outages are seldom any objective is met, which the exact reading knows though it follows none", () => {
+it("the Markov solver shows that any RTO is met if outages are rare enough, without tracking individual outages", () => {
   const solved = (life: string) => {
     const text = `architecture: single
 node: {failures: {hardware: {life: {exponential: ${life}}, repair: {exponential: 9h}}}}
@@ -59,7 +60,7 @@ objectives: {rto: 1h, compliance: {years: 90%}}
   };
   const seldom = solved("100y");
   expect(seldom.verdict).toBe("met");
-  // One in a hundred years fails: e^(−1/100) of them go by without, and the bound is 1/20000 below that.
+  // One failure per hundred years: e^(−1/100) of the years have none, and the bound is 1/20000 below that.
   expect(seldom.yearWithout.low).toBeLessThan(Math.exp(-0.01));
   expect(seldom.yearWithout.low).toBeCloseTo(Math.exp(-0.01), 3);
   expect(solved("5y").verdict).toBe("undecided");

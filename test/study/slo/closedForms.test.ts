@@ -6,7 +6,7 @@ const WINDOW = 30 * DAY;
 const YEAR = 8766 * HOUR;
 const QUICK: Partial<Ask> = { maxEvents: 150_000, mttfEvents: 1000 };
 
-/** Servers that are down from a failure until its repair, and for nothing else. */
+/** Servers that are down only from a failure until its repair. */
 const servers = (life: string, repair: object, slo: object, more: object = {}) => ({
   architecture: "single",
   environment: "none",
@@ -21,7 +21,7 @@ const servers = (life: string, repair: object, slo: object, more: object = {}) =
 const exponential = (mean: string) => ({ exponential: mean });
 const fixed = (length: string) => ({ deterministic: length });
 
-/** P(N = 0), P(N = 1)… of a Poisson variable, as far as they matter. */
+/** Returns P(N = 0), P(N = 1)… of a Poisson variable, up to a negligible remainder. */
 function poisson(mean: number): number[] {
   const terms: number[] = [];
   for (let k = 0, log = -mean; k < mean + 12 * Math.sqrt(mean) + 60; log += Math.log(mean / ++k))
@@ -40,7 +40,7 @@ function twoStateTail(mtbf: number, mttr: number, x: number, window = WINDOW): n
   return sum(failures.map((p, n) => p * (sum(repairs.slice(0, n)) + down * (repairs[n] ?? 0))));
 }
 
-/** Four standard errors, from a 95% interval. */
+/** Allows four standard errors, derived from a 95% interval. */
 function expectNear(estimate: Estimate | null | undefined, expected: number, widest: number): void {
   const error = (estimate!.high - estimate!.low) / 4;
   expect(Math.abs(estimate!.mean! - expected)).toBeLessThanOrEqual(4 * error);
@@ -111,7 +111,7 @@ describe("outages of a fixed length", () => {
     expect(slo.longOutageProbability).toBe(0);
   });
 
-  test("using the budget up exactly is no miss", () => {
+  test("using up the budget exactly is not a miss", () => {
     const slo = simulate(servers("30d", fixed("1296s"), { target: "99.9%" }), {}, QUICK).slo!;
     expectNear(slo.intervals.missProbability, sum(perWindow(30 * DAY, 1296).slice(3)), 0.04);
     expect(downtimeAt(slo)).toBeCloseTo(3 * 1296, 3);
@@ -131,7 +131,7 @@ describe("outages of a fixed length", () => {
 describe("redundant designs", () => {
   const independent = { architecture: "active-active", nodes: 3, service: { need: 1 }, crews: "unlimited" };
 
-  test("the solver's outages of three replicas give the chance of a long one", () => {
+  test("the exact solver gives the probability of a long outage of three replicas", () => {
     const slo = solve(servers("1y", exponential("8h"), { target: "99.9%", longerThan: "4h" }, independent), {}, QUICK)
       .slo!;
     const down = 8 / 8774;
@@ -140,7 +140,7 @@ describe("redundant designs", () => {
     expect(slo.missProbability! / (outages * Math.exp((-3 * 0.72) / 8))).toBeCloseTo(1, 1);
   });
 
-  test("importance sampling gives it where repairs take a fixed time", () => {
+  test("importance sampling gives that probability if repairs take a fixed time", () => {
     const result = simulate(
       servers("1y", fixed("8h"), { longerThan: "4h" }, independent),
       {},
@@ -152,7 +152,7 @@ describe("redundant designs", () => {
     expect(result.slo).toMatchObject({ target: null, errorBudget: null, missProbability: null });
   });
 
-  test("the figures of a cluster with several services are those of one service", () => {
+  test("the metrics of a cluster with several services are those of one service", () => {
     const pool = { architecture: "n+1", nodes: 6, takeover: fixed("10min"), standby: "hot" };
     const slo = simulate(servers("30d", fixed("1s"), { target: "99.95%" }, pool), {}, QUICK).slo!;
     expectNear(slo.intervals.missProbability, sum(poisson(WINDOW / (WINDOW + 600)).slice(3)), 0.05);

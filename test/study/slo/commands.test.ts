@@ -29,7 +29,7 @@ describe("run", () => {
     expect(others).toEqual(await json(["run", "s.yaml"]));
   });
 
-  test("the production figures are those of the same scenario with its environment named", async () => {
+  test("the production metrics equal those of the same scenario with its environment named", async () => {
     const words = ["run", "s.yaml", "--arch", "active-passive", "--slo", "99.9%", "--longer-than", "15min"];
     const { inProduction, missProbability } = (await json(words)).slo;
     const modeled = (await json([...words, "--environment", inProduction.environment])).slo;
@@ -45,7 +45,7 @@ describe("run", () => {
     expect(slo.inProduction).toBeUndefined();
   });
 
-  test("the text leads with the answer in production, in 80 columns", async () => {
+  test("the text leads with the result in production, in 80 columns", async () => {
     const { stdout } = await hasim(["run", "s.yaml", "--slo", "99.9%", "--longer-than", "15min", ...QUICK], files);
     const section = stdout.slice(stdout.indexOf("SLO 99.9% per 30 days: error budget 43.2 min"));
     expect(section).toMatch(/Not safe to promise: in production it is missed in \d+% of windows/);
@@ -53,7 +53,7 @@ describe("run", () => {
     for (const row of section.split("\n\n")[1]!.split("\n")) expect(row.length).toBeLessThanOrEqual(80);
   });
 
-  test("the report has the answer as its verdict, and the figures", () => {
+  test("the report has the SLO result as its verdict, and the metrics", () => {
     const result = simulate(`${SERVER}environment: none\nslo: 99%`, {}, { maxEvents: 4000, mttfEvents: 1000 });
     const { verdict, sections } = REPORTS.result.report(result);
     expect(verdict.text).toContain("error budget 7.2 h. Safe to promise");
@@ -70,7 +70,7 @@ describe("run", () => {
     [["--slo", "s.yaml"], /is not a Sloth, Pyrra or OpenSLO file/],
     [["--slo-name", "a"], /--slo-name.*name the file with --slo/],
     [["--slo", "sloth.yml", "--slo-name", "checkout-under-300ms"], /about latency, not availability/],
-  ])("%j is refused", async (words, message) => {
+  ])("rejects %j", async (words, message) => {
     const { code, stderr } = await hasim(["run", "s.yaml", ...words], files);
     expect([code, stderr]).toEqual([2, expect.stringMatching(message)]);
   });
@@ -89,7 +89,7 @@ describe("an SLO file", () => {
     expect(slo).toMatchObject({ target: 0.999, errorBudget: 2592 });
   });
 
-  test("is no cluster by itself, but check accepts it", async () => {
+  test("is not a cluster by itself, but check accepts it", async () => {
     expect(await hasim(["run", "sloth.yml"], files)).toMatchObject({
       code: 2,
       stderr: expect.stringContaining("--arch"),
@@ -109,7 +109,7 @@ describe("an SLO file", () => {
   });
 });
 
-test("a stack has figures in production too, where its environment burns the budget", async () => {
+test("a stack also has production metrics, in which its environment burns the budget", async () => {
   const stack = "stack: {services: {shop: {dependsOn: [payments]}, payments: {availability: 99.999%}}}\n";
   const { slo } = await json(["solve", "s.yaml", "--slo", "99.9%"], { "s.yaml": stack });
   const modeled = await json(["solve", "s.yaml", "--slo", "99.9%", "--environment", "datacenter"], { "s.yaml": stack });
@@ -118,14 +118,14 @@ test("a stack has figures in production too, where its environment burns the bud
   expect(slo.inProduction.missProbability).toBe(modeled.slo.missProbability);
 });
 
-test("compare has the figures of each design", async () => {
+test("compare reports the SLO metrics of each design", async () => {
   const words = ["compare", "s.yaml", "sloth.yml", "--arch", "single,active-passive", "--environment", "none"];
   const [single, pair] = (await json(words)).results;
   expect(single.slo.promisable).toBeLessThan(pair.slo.promisable);
   expect((await hasim([...words, ...QUICK], files)).stdout).toMatch(/Design +Miss +Promise\n +single +[\d.]+%/);
 });
 
-test("a sweep over deploys says how often a team may release", async () => {
+test("a sweep over deploys shows how often a team may release", async () => {
   // Every deploy that fails misses the SLO, so 5% of windows are reached at 5.2 deploys a month.
   const scenario = `architecture: single
 environment: none

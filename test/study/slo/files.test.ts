@@ -61,7 +61,7 @@ describe("targets and windows", () => {
 
   sample("slo/sloth-requests.yml", ({ text }) => expect(read(text).slo).toEqual({ target: "99.9%" }));
 
-  test("only a request-based SLO is said to be treated as time-based", () => {
+  test("only a request-based SLO gets the note that it is treated as time-based", () => {
     expect(read(pyrra("api", "99")).notes.join(" ")).toContain("request-based SLO is treated as time-based");
     expect(read(pyrra("probe", "99", "bool_gauge")).notes).toHaveLength(1);
   });
@@ -73,7 +73,7 @@ describe("targets and windows", () => {
     ["no target", openSlo("objectives: []"), /target: is missing/],
     ["a window without a unit", pyrra("api", "99", "ratio", "30"), /slo.yaml:6.*"30" is not a window/],
     ["another kind of file", "a: 1", /is not a Sloth, Pyrra or OpenSLO file/],
-  ])("%s is refused", (_, text, message) => {
+  ])("rejects %s", (_, text, message) => {
     expect(() => read(text)).toThrow(ScenarioError);
     expect(() => read(text)).toThrow(message);
   });
@@ -95,7 +95,7 @@ describe("several SLOs", () => {
     expect(() => read(several, "fast")).toThrow(/fast is about latency, not availability/);
   });
 
-  test("each objective of an OpenSLO document is one", () => {
+  test("each objective of an OpenSLO document is a separate SLO", () => {
     const text = openSlo("objectives: [{displayName: SLA, target: 0.99}, {displayName: internal, target: 0.995}]");
     expect([read(text).slo.target, read(text, "sla").slo.target]).toEqual(["99.5%", "99%"]);
   });
@@ -110,7 +110,7 @@ describe("several SLOs", () => {
   });
 });
 
-test("import writes the SLO of a file beside the config files", () => {
+test("import writes the SLO of a file given with the config files", () => {
   const { scenario, files } = importFiles({ "patroni.yml": example("patroni.yml"), "slo.yaml": pyrra("api", "99.5") });
   expect(scenario).toMatch(/slo:\n {2}target: 99.5%.*slo.yaml:5.*\n {2}window: 4w/);
   expect(files.map(({ format }) => format)).toEqual(["Patroni", "Pyrra"]);

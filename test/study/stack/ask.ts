@@ -1,7 +1,7 @@
 import { type StackQuestion, stackQuestionOf } from "../../../src/study/stack/stackQuestion.js";
 import { scenario } from "../../scenario/catalogue.js";
 
-/** The question of a text with a stack that must be right. */
+/** Parses the text of a valid stack scenario into its query. */
 export function stackIn(text: string): StackQuestion {
   const read = scenario(text);
   const asked = stackQuestionOf(read, read.stack!);

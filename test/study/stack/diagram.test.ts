@@ -5,7 +5,7 @@ import { Outlook, Own } from "../../../src/cluster/stack/outlook.js";
 import { Diagram } from "../../../src/kernel/decisionDiagram/diagram.js";
 import { atLeast, type Logic } from "../../../src/kernel/decisionDiagram/logic.js";
 
-/** One moment. */
+/** The algebra of plain true and false, for evaluating a condition at one instant. */
 const moment: Logic<boolean> = {
   never: false,
   either: (a, b) => a || b,
@@ -15,7 +15,7 @@ const moment: Logic<boolean> = {
 
 const SERVICES = 5;
 
-/** Services that depend on later ones only, in every way there is. */
+/** Generates acyclic stacks with every kind of dependency. */
 const stack: fc.Arbitrary<Dependencies> = fc
   .tuple(
     ...Array.from({ length: SERVICES }, (_, service) => {
@@ -41,7 +41,7 @@ const chances = fc.array(fc.double({ min: 0.001, max: 0.9, noNaN: true }), {
   maxLength: 3 * SERVICES + 8,
 });
 
-/** What users see of a stack, each event of which is numbered as it is first asked for. */
+/** Evaluates the user-facing condition of a stack, numbering each event on first use. */
 function seen<T>(given: Dependencies, logic: Logic<T>, event: (name: string) => T) {
   const services = standings(given, logic, {
     own(service) {
@@ -53,7 +53,7 @@ function seen<T>(given: Dependencies, logic: Logic<T>, event: (name: string) => 
   return endToEnd(given, logic, services);
 }
 
-/** The same moment by moment: every way the events can stand, each with its probability. */
+/** Computes the same probability by enumerating every combination of events. */
 function byCounting(given: Dependencies, names: readonly string[], p: readonly number[], of: "down" | "short"): number {
   let sum = 0;
   for (let ways = 0; ways < 2 ** names.length; ways++) {
@@ -64,7 +64,7 @@ function byCounting(given: Dependencies, names: readonly string[], p: readonly n
   return sum;
 }
 
-it("changes that are passed up come to what each moment says by itself", () => {
+it("incremental evaluation agrees with evaluating each state from scratch", () => {
   const cells = (most: number, length: number) =>
     fc.int32Array({ min: 0, max: most, minLength: length, maxLength: length });
   const moments = fc.array(fc.tuple(cells(Own.DOWN, SERVICES), cells(1, 2 * SERVICES)), { minLength: 5 });
@@ -95,8 +95,8 @@ it("changes that are passed up come to what each moment says by itself", () => {
   );
 });
 
-describe("a diagram of what is down", () => {
-  it("has the probability that counting every moment gives, and its derivatives", () => {
+describe("a decision diagram of a stack", () => {
+  it("gives the probability and derivatives that enumeration gives", () => {
     fc.assert(
       fc.property(stack, chances, (given, p) => {
         const diagram = new Diagram();
@@ -120,7 +120,7 @@ describe("a diagram of what is down", () => {
     );
   });
 
-  it("keeps the digits of what hardly ever happens", () => {
+  it("keeps the precision of tiny probabilities", () => {
     const diagram = new Diagram();
     const all = [0, 1, 2, 3].map((event) => diagram.happened(event));
     const three = atLeast(diagram, 3, all);
@@ -129,7 +129,7 @@ describe("a diagram of what is down", () => {
     expect(diagram.probability(three, [q, q, q, q]) / 1e-21).toBeCloseTo(4 * (1 - q) + q, 12);
   });
 
-  it("says the same thing once: of many regions too", () => {
+  it("shares identical subgraphs, so that many regions are feasible", () => {
     const diagram = new Diagram();
     const regions = Array.from({ length: 20 }, (_, r) =>
       diagram.either(diagram.happened(2 * r), diagram.happened(2 * r + 1)),

@@ -10,20 +10,20 @@ import { stackIn } from "./ask.js";
 const solved = (text: string) => answerStack(stackIn(text), { ...DEFAULT_ASK, method: "exact" });
 
 describe("a thousand services", { tags: "deep" }, () => {
-  it.each(["chain", "star", "hub"] as const)("in a %s are up when each is", (shape) => {
+  it.each(["chain", "star", "hub"] as const)("in a %s are up when all are", (shape) => {
     const { availability, outagesPerYear, singlePoints } = solved(stack(1000, SHAPES[shape]));
     expect(availability.mean).toBeCloseTo(0.99999 ** 1000, 11);
     expect(outagesPerYear.mean).toBeCloseTo(1000 * ((1e-5 * 8766) / 0.5) * 0.99999 ** 999, 6);
     expect(singlePoints).toHaveLength(1000);
   });
 
-  it("in layers of clusters are up when three of each five are", () => {
+  it("in layers of clusters are up when three of every five are", () => {
     const { availability } = solved(stack(1000, SHAPES.layers, () => "architecture: single") + SERVERS);
     const [a, u] = [0.999, 0.001];
     expect(availability.mean).toBeCloseTo(a ** 5 * (a ** 5 + 5 * a ** 4 * u + 10 * a ** 3 * u ** 2) ** 199, 11);
   });
 
-  it("of which a hundred share a room lose it once", () => {
+  it("of which a hundred share a room count its outage once", () => {
     const own = (s: number) => (s % 10 === 0 ? "architecture: single, in: [a]" : "availability: 99.999%, outage: 5h");
     const room =
       "name: a, kind: room, life: {exponential: 4950h}, repair: {exponential: 50h}, detection: immediate, restart: immediate";
@@ -37,21 +37,21 @@ describe("a thousand services", { tags: "deep" }, () => {
     expect(method).toBe("combined");
     expect(availability.low).toBeLessThan(0.99 * 0.99999 ** 1000);
     expect(availability.high).toBeGreaterThan(0.99 * 0.99999 ** 1000);
-    // A hundred exponential outages tell the 0.01 of the room to a tenth: four standard errors on either side.
+    // A hundred exponential outages estimate the room's 0.01 to a tenth. Allow four standard errors on either side.
     expect(availability.high - availability.low).toBeLessThan(2 * 4 * 0.001);
   });
 
-  it.each(["chain", "star", "hub", "layers"] as const)("take some steps each to be put together: %s", (shape) => {
+  it.each(["chain", "star", "hub", "layers"] as const)("need only a few diagram steps each: %s", (shape) => {
     const { diagram } = structureOf(stackIn(stack(1000, SHAPES[shape])).stack, () => ["down", "short"]);
     expect(diagram.steps).toBeLessThan(100 * 1000);
   });
 
-  it("that are entangled are refused", () => {
+  it("that are too entangled are rejected", () => {
     expect(() => solved(stack(1000, SHAPES.tangle))).toThrow("in too many ways");
   });
 });
 
-it.each([50, 150])("the errors of %i services in a chain add up by the derivatives of n f (1 − u)ⁿ⁻¹", (n) => {
+it.each([50, 150])("the errors of %i services in a chain propagate by the derivatives of n f (1 − u)ⁿ⁻¹", (n) => {
   const own = {
     unavailability: { mean: 0.002, low: 0.001, high: 0.003, level: 0.95 },
     outagesPerYear: exactly(3),

@@ -17,22 +17,22 @@ const places = (inHosts: string) => `
       {name: host 1, kind: host, ${fails("2000h", "20h")}${inHosts}},
       {name: host 2, kind: host, ${fails("2000h", "20h")}${inHosts}}]}`;
 
-/** Two services that each need one of the same two hosts: either is up exactly when the other is. */
+/** Two services that each need one of the same two hosts, so either is up exactly when the other is. */
 const shared = stackIn(`${COMMON}
 stack:
   sites: ${places("")}
   services:
     web: {architecture: active-active, nodes: 2, in: [host 1, host 2], dependsOn: [queue]}
     queue: {architecture: active-active, in: {host 2: 1, host 1: 1}}`);
-/** So both are down as long as one of them alone would be. */
+/** A single such service, which has the same downtime as the stack. */
 const alone = `${COMMON}
 architecture: active-active
 nodes: 2
 sites: ${places(", nodes: 1")}`;
 
-it("hosts that services share, in a zone around them, take all of them at once", { tags: "deep" }, () => {
+it("shared hosts and their enclosing zone take all their services down at once", { tags: "deep" }, () => {
   const exact = solve(alone).unavailability.mean!;
-  // A host that is lost while the zone is: nearly independent, so about 10/4010 + (20/2020)².
+  // Host and zone losses are nearly independent, so about 10/4010 + (20/2020)².
   expect(exact / (10 / 4010 + (20 / 2020) ** 2)).toBeCloseTo(1, 1);
   const found = (how: Partial<Ask>) => answerStack(shared, { ...DEFAULT_ASK, level: 0.999, ...how }).unavailability;
   expect(found({ method: "exact" }).mean! / exact).toBeCloseTo(1, 9);
@@ -42,7 +42,7 @@ it("hosts that services share, in a zone around them, take all of them at once",
 });
 
 it.each(["four-hour", "next-business-day"])(
-  "a host is lost and repaired as a server is that is a node itself: %s",
+  "a host fails and is repaired like a server that is itself a node: %s",
   (contract) => {
     const server = (what: string) =>
       solve(`architecture: single\nrepairContract: ${contract}\ntakeover: 1s\ncoverage: 100%\n${what}`);

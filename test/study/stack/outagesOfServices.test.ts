@@ -3,7 +3,7 @@ import { type Ask, DEFAULT_ASK } from "../../../src/study/method/ask.js";
 import { answerStack } from "../../../src/study/stack/stackAnswer.js";
 import { stackIn } from "./ask.js";
 
-/** A shop and its database, each on a server of its own in one room. */
+/** A shop and its database, each on its own server in one room. */
 const room = stackIn(`
 node: {failures: {hardware: {life: {exponential: 2000h}, repair: {exponential: 5h}}}}
 crews: unlimited
@@ -17,7 +17,7 @@ stack:
     database: {architecture: single, in: [room]}`);
 
 describe("services that fail together", () => {
-  // What is up goes down with the first of its memoryless failures: f = A Σλ.
+  // A service that is up goes down with the first of its memoryless failures: f = A Σλ.
   const perYear = (up: number, rates: readonly number[]) => up * 8766 * rates.reduce((sum, rate) => sum + rate);
 
   const ways: [string, Partial<Ask>][] = [
@@ -25,7 +25,7 @@ describe("services that fail together", () => {
     ["simulated after strikes", { exact: { maxStates: 5 } }],
   ];
 
-  it.each(ways)("tell how often each goes down, %s", (_, how) => {
+  it.each(ways)("report how often each goes down, %s", (_, how) => {
     const { services } = answerStack(room, { ...DEFAULT_ASK, level: 0.999, ...how });
     for (const [name, rates] of [
       ["shop", [1 / 2000, 1 / 2000, 1 / 4000]],
@@ -40,7 +40,7 @@ describe("services that fail together", () => {
   });
 });
 
-it("services that stand in for one another do so at once, and what a switch of a minute costs is said", () => {
+it("redundant services switch instantly, and a warning gives the cost of a one-minute switchover", () => {
   const { warnings } = answerStack(
     stackIn(`
 stack:
@@ -50,7 +50,7 @@ stack:
     west: {availability: 99.8%, outage: 2h}`),
     { ...DEFAULT_ASK, method: "exact" },
   );
-  // Each is down 8.77 times a year by itself; users are with one of the two.
+  // Each is down 8.77 times a year by itself, and users are on one of the two.
   expect(warnings.map(({ text }) => text)).toContainEqual(
     expect.stringMatching(/^site: east, west stand in for one another at once; .* adds 8\.77 min a year$/),
   );

@@ -5,7 +5,7 @@ import { stackIn } from "./ask.js";
 const services = (...lines: string[]) => ["stack:", "  services:", ...lines.map((line) => `    ${line}`)].join("\n");
 const PAIR = "pair: {architecture: active-passive, nodes: 2}";
 
-/** What is wrong, and what is said of it, all of it. */
+/** Invalid stacks, each with all the messages that it must produce. */
 const wrong: Readonly<Record<string, readonly [text: string, said: readonly RegExp[]]>> = {
   "a name nobody has": [
     services(PAIR, "web: {availability: 99%, dependsOn: [piar]}"),
@@ -62,7 +62,7 @@ const wrong: Readonly<Record<string, readonly [text: string, said: readonly RegE
   ],
 };
 
-describe("a stack that cannot be", () => {
+describe("an invalid stack", () => {
   it.each(Object.entries(wrong))("%s", (_, [text, said]) => {
     const found = problems(text);
     expect(found).toHaveLength(said.length);
@@ -70,7 +70,7 @@ describe("a stack that cannot be", () => {
   });
 });
 
-it("a service that is spread over places has the nodes of its architecture", () => {
+it("a service spread over sites gets the default node count of its architecture", () => {
   const text = `stack:
   sites: [{name: x, kind: zone}, {name: y, kind: zone}]
   services: {one: {architecture: single, in: [x]}, two: {architecture: active-passive, in: [x, y]}}`;

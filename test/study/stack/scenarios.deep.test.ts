@@ -6,7 +6,7 @@ import { hasim } from "../../cli/hasim.js";
 
 const folder = fileURLToPath(new URL("../../../scenarios/stack/", import.meta.url));
 
-it.each(readdirSync(folder))("%s holds with other seeds too", async (name) => {
+it.each(readdirSync(folder))("%s also passes with other seeds", async (name) => {
   const { stdout, code } = await hasim(["verify", `${folder}${name}`, "--seeds", "1,2,3"]);
   expect(stdout).toMatch(/^ok /);
   expect(code).toBe(0);

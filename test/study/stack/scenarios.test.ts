@@ -12,7 +12,7 @@ import { stackIn } from "./ask.js";
 
 const folder = fileURLToPath(new URL("../../../scenarios/stack/", import.meta.url));
 
-it("published composites and closed forms are met exactly, and held by a simulation of the whole", {
+it("published composites and closed forms match exactly, and lie in the intervals of a whole-stack simulation", {
   tags: "deep",
 }, async () => {
   const files = ["eight-dependencies", "shared-database", "web-and-database-tiers", "two-regions"].map(
@@ -23,13 +23,16 @@ it("published composites and closed forms are met exactly, and held by a simulat
   expect(code).toBe(0);
 });
 
-it.each(["compare", "plan", "drill", "trace"])("%s asks for one cluster, and says so", async (command) => {
-  const { stderr, code } = await hasim([command, `${folder}web-and-database-tiers.yaml`]);
-  expect(stderr).toMatch(/web-and-database-tiers\.yaml:7:1 stack: .*this asks for one cluster$/m);
-  expect(code).toBe(2);
-});
+it.each(["compare", "plan", "drill", "trace"])(
+  "%s rejects a stack, because it needs a single cluster",
+  async (command) => {
+    const { stderr, code } = await hasim([command, `${folder}web-and-database-tiers.yaml`]);
+    expect(stderr).toMatch(/web-and-database-tiers\.yaml:7:1 stack: .*this asks for one cluster$/m);
+    expect(code).toBe(2);
+  },
+);
 
-it("prints what the published schema says", async () => {
+it("prints JSON that matches the published schema", async () => {
   const { stdout, code } = await hasim(["solve", `${folder}web-and-database-tiers.yaml`, "--json"]);
   const result = JSON.parse(stdout);
   const validate = new Ajv2020({ strict: true, allowUnionTypes: true }).compile(jsonSchema("stack", stackSchema));
@@ -43,7 +46,7 @@ it("prints what the published schema says", async () => {
   expect(code).toBe(0);
 });
 
-it("says in ten seconds what users see, what holds them back and what has no second", async () => {
+it("the brief text shows end-to-end availability, what limits it, and the single points of failure", async () => {
   const { stdout } = await hasim(["solve", `${folder}two-regions.yaml`]);
   const lines = stdout.trimEnd().split("\n");
   expect(lines.length).toBeLessThanOrEqual(25);
@@ -52,7 +55,7 @@ it("says in ten seconds what users see, what holds them back and what has no sec
   expect(stdout).toMatch(/^ {2}single points of failure: traffic manager$/m);
 });
 
-it("writes every figure as CSV, those of its services too", () => {
+it("writes every metric as CSV, including those of the services", () => {
   const question = stackIn("stack: {services: {bought: {availability: 99.9%}}}");
   const rows = resultCsv([answerStack(question, { ...DEFAULT_ASK, method: "exact" })]).split("\n");
   expect(rows.filter((row) => /,unavailability,/.test(row))).toHaveLength(1);
@@ -61,7 +64,7 @@ it("writes every figure as CSV, those of its services too", () => {
   );
 });
 
-it("says in ten seconds what outages cost, where they have a price", () => {
+it("the brief text shows the cost of outages if they have a price", () => {
   const told = (price: string) => {
     const question = stackIn(`stack: {services: {bought: {availability: 99.9%}}}\n${price}`);
     return briefStack(answerStack(question, { ...DEFAULT_ASK, method: "exact" }), { colour: false, width: 100 });

@@ -5,7 +5,7 @@ import { type Ask, DEFAULT_ASK } from "../../../src/study/method/ask.js";
 import { answerStack } from "../../../src/study/stack/stackAnswer.js";
 import { stackIn } from "./ask.js";
 
-/** Servers that never fail, in rooms that do: a room is down for q of the time. */
+/** Servers that never fail, in rooms that do. A room is down for the share q of the time. */
 const question = stackIn(`
 node: {failures: {hardware: {life: {exponential: 100000000y}, repair: {exponential: 1h}}}}
 crews: unlimited
@@ -27,10 +27,10 @@ stack:
     mirror: {architecture: active-active, nodes: 2, service: {need: 1}, in: [cellar, attic]}`);
 const q = 20 / 1000;
 
-describe("services that stand in the same site", () => {
+describe("services in the same site", () => {
   const found = (how: Partial<Ask>) => answerStack(question, { ...DEFAULT_ASK, ...how });
 
-  it("are no second for one another: the site is the single point of failure, and is named", () => {
+  it("are not redundant: the site is reported as the single point of failure", () => {
     const result = found({ method: "exact" });
     expect(result.singlePoints).toEqual([
       { service: "sign-in", faults: [] },
@@ -43,23 +43,23 @@ describe("services that stand in the same site", () => {
 
   it.each([
     ["solved in one", { method: "exact" }, 1e-6],
-    // Half-widths of 2 % at 95 %: three times that is never seen.
+    // Half-widths are 2% at 95% confidence, so three times that is never exceeded.
     ["simulated in one", { method: "crude", precision: 0.02 }, 0.06],
-  ] as const)("leave and spare what they really do, %s", { tags: "deep" }, (_, how, within) => {
+  ] as const)("have the correct ceiling and potential savings, %s", { tags: "deep" }, (_, how, within) => {
     const { services } = found(how);
     const near = (value: number, expected: number) => expect(Math.abs(value / expected - 1)).toBeLessThan(within);
-    // Either would be enough, and both are gone with the cellar.
+    // Either would be enough, but both go down with the cellar.
     near(1 - services.shop!.ceiling!, 1 - (1 - q) * 0.99);
     near(services.old!.wouldSave, YEAR * 0.99 * q * (1 - q));
     near(services.new!.wouldSave, YEAR * 0.99 * q * (1 - q));
-    // Each is needed, and the other one is down just then.
+    // Each is needed, and the other is down at the same time.
     near(1 - services.till!.ceiling!, q);
     expect(services.till!.wouldSave).toBeLessThan(1);
     expect(services.ledger!.wouldSave).toBeLessThan(1);
   });
 });
 
-it("a service that is down for ten hours a year with its room is not said to have more than five nines", {
+it("a service that is down ten hours a year with its room gets no warning about more than five nines", {
   tags: "deep",
 }, () => {
   const inRooms = (rooms: string, spread: string) =>

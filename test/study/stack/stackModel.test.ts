@@ -15,7 +15,7 @@ const SERVERS = [
   "horizon: 1y",
 ].join("\n");
 
-/** Stacks small enough to be one chain. */
+/** Stacks small enough to solve as one chain. */
 const stacks: Readonly<Record<string, string>> = {
   "a shared database under two tiers": `
     either: {dependsOn: [{anyOf: [a, b]}]}
@@ -38,7 +38,7 @@ const stacks: Readonly<Record<string, string>> = {
     c: {availability: 70%, outage: 4h}`,
 };
 
-describe("services put together are what they are as one chain", () => {
+describe("combining services gives the same result as solving them as one chain", () => {
   it.each(Object.entries(stacks))("%s", (_, services) => {
     const question = stackIn(`stack:\n  services:${services}\n${SERVERS}`);
     const together = answerStack(question, { ...DEFAULT_ASK, method: "exact" });
@@ -82,7 +82,7 @@ sites: [${site(", nodes: 2")}]`);
   it.each([
     ["either of two", "[{anyOf: [a, b]}]", 1],
     ["both of two", "[a, b]", 2],
-  ])("%s is what a cluster of two nodes is there", (_, dependsOn, need) => {
+  ])("%s equals a two-node cluster in that site", (_, dependsOn, need) => {
     const together = answerStack(twoApart(dependsOn), { ...DEFAULT_ASK, method: "exact" });
     const fitted = designOf(oneCluster(need));
     if (!("design" in fitted)) throw new Error("does not fit");

@@ -13,7 +13,7 @@ const HOUR = 3600;
 const zone = (name: string, life: string) =>
   `{name: ${name}, kind: zone, life: {exponential: ${life}}, repair: {exponential: 10h}, detection: immediate, restart: immediate}`;
 
-/** Two services on servers of the given life, in zones that take both at once. */
+/** Two services on servers with the given lifetime, in zones that take both down at once. */
 const inZones = (zones: readonly string[], server: string, service: string, more = "") =>
   stackIn(`
 node: {failures: {hardware: {life: {exponential: ${server}}, repair: {exponential: 5h}}}}
@@ -31,8 +31,8 @@ stack:
 
 const mean = (values: readonly number[]) => values.reduce((sum, x) => sum + x, 0) / values.length;
 
-describe("what follows the strikes of sites", () => {
-  it("is down as long as two of three zones are at once, which hardly ever happens: 3q²(1 − q) + q³", {
+describe("episodes after site failures", () => {
+  it("give the tiny probability that two of three zones are down at once: 3q²(1 − q) + q³", {
     tags: "deep",
   }, () => {
     const question = inZones(["a", "b", "c"], "100000000h", "architecture: active-active, service: {need: 2}");
@@ -52,7 +52,7 @@ describe("what follows the strikes of sites", () => {
     expect(Math.abs(mean(down) - cycle * (3 * q * q * (1 - q) + q ** 3))).toBeLessThan(3.5 * error);
   });
 
-  it("is the same for a copy, whichever were followed before", () => {
+  it("do not depend on which episodes were sampled before", () => {
     const question = inZones(["a", "b"], "1000h", "architecture: active-passive");
     const model = modelOf(question);
     const strikes = model.sharedClocks.map(({ activity, subject }) => ({ activity, subject, life: 4000 * HOUR }));
@@ -62,7 +62,7 @@ describe("what follows the strikes of sites", () => {
     for (const number of [17, 29, 3, 3, 0, 4]) expect(other.followed(number)).toEqual(inOrder[number]);
   });
 
-  it("and what services come to while no site is struck make up what the chain of all in one says", () => {
+  it("combined with the baseline agree with the chain of the whole stack", () => {
     const question = inZones(["a", "b"], "1000h", "architecture: active-passive");
     const exact = exactFigures(modelOf(question), 0, { insight: false });
     const { longRun, alone } = besideStrikes(question, { ...DEFAULT_ASK, precision: 0.1, level: 0.999 })!;
@@ -77,7 +77,7 @@ describe("what follows the strikes of sites", () => {
     covers(alone[1]!.figures.unavailability, exact.figures["own:1"]!.mean!);
   });
 
-  it("leave what others run as it is stated, where that needs nothing in these sites", () => {
+  it("leave an external service unchanged if it depends on nothing in these sites", () => {
     const question = inZones(
       ["a", "b"],
       "1000h",

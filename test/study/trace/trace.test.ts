@@ -4,7 +4,7 @@ import { designOf } from "../../../src/study/answer.js";
 import { originsIn, type Trace, traceExperiment, traceOutage } from "../../../src/study/drill/trace.js";
 import { scenario } from "../../scenario/catalogue.js";
 
-/** The story of a scenario's experiment, or of an outage of it. */
+/** Traces a scenario's experiment, or one of its outages. */
 function trace(
   text: string,
   asked: { replication?: number; outage?: number | "longest"; origin?: string } = {},
@@ -29,7 +29,10 @@ const kubernetes = (workload: string) =>
   `architecture: active-passive\nnodes: 3\ncoverage: 100%\nplatform: {name: kubernetes, settings: {workload: ${workload}}}\nnode: {failures: {hardware: {}}}\nrepair: {lognormal: {mean: 6h, sigma: 0.6}}\n`;
 const strike = (faults: string, more = "") => `experiment: {faults: [${faults}]${more}}\n`;
 
-/** One situation each; the stories are in test/study/stories, rewritten with `npx vitest run test/study/trace/trace.test.ts -u`. */
+/**
+ * One situation each. The expected traces are in test/study/trace/stories; update them with
+ * `npx vitest run test/study/trace/trace.test.ts -u`.
+ */
 const SITUATIONS: readonly [name: string, text: string, asked?: Parameters<typeof trace>[1]][] = [
   ["the active node is lost", pair + strike("{at: 10s, kind: shutdown, target: primary, for: 1min}")],
   ["the active process says farewell", pair + strike("{at: 10s, kind: stop, target: primary, for: 1min}")],
@@ -189,13 +192,13 @@ const SITUATIONS: readonly [name: string, text: string, asked?: Parameters<typeo
   ],
 ];
 
-describe("stories", () => {
+describe("traces", () => {
   it.each(SITUATIONS)("%s", async (name, text, asked) => {
     const told = traceText({ ...trace(text, asked), scenario: name }, { colour: false, width: 110 });
     await expect(told).toMatchFileSnapshot(`stories/${name.replaceAll(/\W+/g, "-")}.txt`);
   });
 
-  it("are the same for the same seed, and go on from where all was well to where all is well again", () => {
+  it("are reproducible by seed, and run from one fully healthy state to the next", () => {
     const text = `${spares}seed: x\n`;
     const first = trace(text);
     expect(trace(text)).toEqual(first);
@@ -204,7 +207,7 @@ describe("stories", () => {
     expect(first.after.filter(({ detail }) => detail.startsWith("serves"))).toHaveLength(3);
   });
 
-  it("tell the longest outage of a replication, as going through all of them finds it", () => {
+  it("find the same longest outage of a replication as an exhaustive search", () => {
     const text = `${spares}coverage: 90%\nhorizon: 2y\nseed: x\n`.replace("coverage: 100%\n", "");
     const lasts = ({ story }: Trace) => {
       const turns = story.filter(({ what }) => what === "service");
@@ -225,7 +228,7 @@ describe("stories", () => {
     expect(longest).toEqual(trace(text, { replication: 2, outage: longest.outage! }));
   });
 
-  it("are found by everything that downtime is charged to", () => {
+  it("can be selected by every origin of downtime", () => {
     const text = `architecture: active-active
 nodes: 3
 service: {need: 3}
@@ -244,7 +247,7 @@ maintenance: [{kind: standstill}, {kind: patching}]
     expect(trace(text, { origin: "zone" }).story[0]!.detail).toContain("fails (zone)");
   });
 
-  it("need not be in the first replication, unless that is asked", () => {
+  it("may come from a later replication, unless one is specified", () => {
     const text = "architecture: active-passive\nhorizon: 1d\nseed: 4\n";
     const { replication } = trace(text);
     expect(replication).toBeGreaterThan(1);

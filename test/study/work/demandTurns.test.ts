@@ -21,7 +21,10 @@ function expectCovers({ low, high }: Estimate, value: number, width = 0.3): void
 const BASE = "detection: immediate\ntakeover: immediate\ncoverage: 100%\ncrews: unlimited";
 const listed = (shares: readonly number[]) => `[${shares.map((share) => `${100 * share}%`).join(", ")}]`;
 
-/** Nodes that serve together, each down for `repair` after `life` hours, and how likely it is that so many work. */
+/**
+ * Builds a load-sharing pool whose nodes are each down for `repair` hours after `life` hours, with the probability that
+ * k nodes work.
+ */
 function pool(nodes: number, life: number, repair: number, service: string, more = "") {
   const q = repair / (life + repair);
   const choose = (k: number): number => (k === 0 ? 1 : (choose(k - 1) * (nodes - k + 1)) / k);
@@ -33,7 +36,7 @@ node: {failures: {hardware: {life: {exponential: ${life}h}, repair: {exponential
   };
 }
 
-describe("a pair of which one node is enough but for an hour a day", () => {
+describe("a pair in which one node is enough except for an hour a day", () => {
   const hours = [...Array(23).fill(0.1), 1];
   const { text, q } = pool(
     2,
@@ -44,12 +47,13 @@ describe("a pair of which one node is enough but for an hour a day", () => {
   );
   const one = 2 * q * (1 - q);
   const down = one / 24 + q * q;
-  // It goes down when the busy hour finds one node, when a node fails in it, and when the last one fails outside of it.
+  // It goes down when the busy hour starts with one node, when a node fails in that hour, and when the last node fails
+  // outside it.
   const outages = one / (24 * HOUR) + ((1 - q) ** 2 * 2) / 24 / (1200 * HOUR) + (one * 23) / 24 / (1200 * HOUR);
   const mean = 3.3 / 24;
   const served = 1 - (one / 24 + q * q * mean) / mean;
 
-  it("is down when both have failed, or one has in that hour: solved", () => {
+  it("is down when both have failed, or one has in that hour, in the exact solution", () => {
     const solved = ask(text, { method: "exact" });
     expect(solved.unavailability.mean! / down).toBeCloseTo(1, 9);
     expect(solved.outagesPerYear.mean! / (outages * YEAR)).toBeCloseTo(1, 9);
@@ -59,14 +63,14 @@ describe("a pair of which one node is enough but for an hour a day", () => {
     expect(solved.downtimeByPhase.capacityLost!.mean! / (q * q * YEAR)).toBeCloseTo(1, 9);
   });
 
-  it.each(["crude", "accelerated"] as const)("and simulated (%s)", (method) => {
+  it.each(["crude", "accelerated"] as const)("has the same metrics in a simulation (%s)", (method) => {
     const seen = ask(text, { method });
     expectCovers(seen.unavailability, down);
     expectCovers(seen.outagesPerYear, outages * YEAR);
     expectCovers({ ...seen.served, low: 1 - seen.served.high, high: 1 - seen.served.low }, 1 - served);
   });
 
-  it("is back when the busy hour is over, long before the node is", () => {
+  it("recovers when the busy hour ends, long before the node is repaired", () => {
     const { outageDuration } = ask(text.replace("exponential: 8h", "exponential: 80h"));
     expect(outageDuration!.p50.mean! / HOUR).toBeCloseTo(1, 2);
   });
@@ -79,7 +83,7 @@ describe("a demand that changes by hour and month", () => {
   const pattern = `pattern: {hours: ${listed(hours)}, months: ${listed(months)}}`;
   const mean = demands.reduce((a, b) => a + b) / demands.length;
 
-  /** Over each hour of each month and each number of working nodes. */
+  /** Sums over each hour of each month and each number of working nodes. */
   function byHand({ working }: ReturnType<typeof pool>, minimum: number, need = 1) {
     const sums = { down: 0, degraded: 0, missing: 0 };
     for (const demand of demands) {
@@ -98,7 +102,7 @@ describe("a demand that changes by hour and month", () => {
     ["all of it must be served", 1, ""],
     ["half of it must", 0.5, ""],
     ["half of it must, and three nodes at any time", 0.5, ", need: 3"],
-  ])("%s: as hour by hour", (_, minimum, need) => {
+  ])("%s: matches an hour-by-hour sum", (_, minimum, need) => {
     const four = pool(4, 500, 20, `demand: 390/s, capacityPerNode: 100/s, minimum: ${100 * minimum}%${need}`, pattern);
     const { down, degraded, served } = byHand(four, minimum, need ? 3 : 1);
     const solved = ask(four.text, { method: "exact" });
@@ -110,20 +114,20 @@ describe("a demand that changes by hour and month", () => {
     expectCovers({ ...seen.served, low: 1 - seen.served.high, high: 1 - seen.served.low }, 1 - served);
   });
 
-  it("is below what all nodes carry or above it, whatever fails", () => {
+  it("degrades the service whenever it exceeds the capacity of all nodes, even without failures", () => {
     const never = pool(4, 1e9, 1, "demand: 780/s, capacityPerNode: 100/s, minimum: 50%", pattern);
     const above = demands.filter((demand) => 2 * demand > 400).length / demands.length;
     expect(ask(never.text, { method: "exact" }).degraded.mean!).toBeCloseTo(above, 6);
   });
 
-  it("holds for pods as for nodes", () => {
+  it("gives the same result for pods as for nodes", () => {
     const four = pool(4, 500, 20, "demand: 390/s, capacityPerNode: 100/s", pattern);
     const pods = four.text.replace("active-active", "orchestrated\npods: {count: 4, perNode: 1, are: replicas}");
     expect(ask(pods, { method: "exact" }).unavailability.mean! / byHand(four, 1).down).toBeCloseTo(1, 9);
   });
 });
 
-describe("a demand by the hour, simulated as it is solved", () => {
+describe("simulation and exact solution agree on an hourly demand", () => {
   const hours = Array.from({ length: 24 }, (_, hour) => (hour < 8 ? 0.3 : hour < 20 ? 1 : 0.65));
   const laws = `pattern: {hours: ${listed(hours)}}
 node: {failures: {hardware: {life: {exponential: 300h}, repair: {exponential: 20h}}}}
@@ -154,10 +158,10 @@ crews: 1`;
   });
 });
 
-describe("where the hours of a demand cannot matter, or are not followed", () => {
+describe("a demand pattern that has no effect or is not fully modeled", () => {
   const hours = `pattern: {hours: ${listed([...Array(12).fill(0.5), ...Array(12).fill(1)])}}`;
 
-  it("that is said", () => {
+  it("causes a warning or note", () => {
     const codes = (text: string) => ask(text, { method: "exact" }).warnings.map(({ code }) => code);
     const pair = `architecture: active-passive\nservice: {demand: 1/s, capacityPerNode: 1/s}\n${hours}`;
     expect(codes(pair)).toContain("pattern-without-shared-load");
@@ -167,7 +171,7 @@ describe("where the hours of a demand cannot matter, or are not followed", () =>
     expect(notModelled.join()).toContain("repairs and demand keep hours of their own");
   });
 
-  it("a demand of nothing is refused, as is a pattern of no demand", () => {
+  it("is rejected if the demand is zero, too high or missing", () => {
     const all = (text: string) => problems(`architecture: active-active\nnodes: 2\n${text}`).join("\n");
     expect(
       all(`service: {demand: 1/s, capacityPerNode: 1/s}\npattern: {months: ${listed(Array(12).fill(0))}}`),
@@ -177,11 +181,11 @@ describe("where the hours of a demand cannot matter, or are not followed", () =>
   });
 });
 
-describe("what else is told of a busy hour", () => {
+describe("a busy hour in other outputs", () => {
   const hours = [...Array(23).fill(0.1), 1];
   const { text } = pool(2, 1200, 8, "demand: 160/s, capacityPerNode: 100/s", `pattern: {hours: ${listed(hours)}}`);
 
-  it("in the story of an outage, which begins and ends with it", () => {
+  it("appears in the trace of an outage that starts and ends with it", () => {
     const asked = scenario(text.replace("{exponential: 8h}", "8h"));
     const found = designOf(asked);
     if ("complaints" in found) throw new Error("it fits");
@@ -195,7 +199,7 @@ describe("what else is told of a busy hour", () => {
     expect(up!.at - down!.at).toBeCloseTo(HOUR, 3);
   });
 
-  it("an experiment is made in it, and says so", () => {
+  it("is when an experiment runs, as a note says", () => {
     const found = designOf(
       scenario(`${text}\nexperiment: {lasts: 1h, faults: [{at: 1min, kind: shutdown, target: one, for: 10min}]}`),
     );

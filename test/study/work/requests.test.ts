@@ -12,7 +12,7 @@ const lane = (servers: number, more: Partial<Lane> = {}): Lane => ({
   ...more,
 });
 
-/** The fluid, moved on in tiny steps. */
+/** Integrates the fluid model in tiny steps. */
 function bySteps(asked: Requests, { reached, servers, speed }: Lane, seconds: number, waiting: number) {
   const steps = 20_000;
   const step = seconds / steps;
@@ -30,7 +30,7 @@ function bySteps(asked: Requests, { reached, servers, speed }: Lane, seconds: nu
 }
 
 describe("the flow of requests", () => {
-  it("grows a backlog in overload, and works it off with what is left over", () => {
+  it("builds a backlog in overload, and drains it with spare capacity", () => {
     expect(flow(requests, lane(1), 0, 10, 0).stretches).toMatchObject([{ served: 100, failed: 0, backlog: [0, 500] }]);
     expect(flow(requests, lane(4), 10, 20, 500).stretches).toMatchObject([
       { from: 10, to: 15, backlog: [500, 0] },
@@ -38,11 +38,11 @@ describe("the flow of requests", () => {
     ]);
   });
 
-  it("fails where nobody serves, and those who waited there too", () => {
+  it("fails if no node serves, including the queued requests", () => {
     expect(flow(requests, lane(0), 0, 10, 30)).toMatchObject({ lost: 30, stretches: [{ served: 0, failed: 100 }] });
   });
 
-  it("refuses who would wait longer than their patience", () => {
+  it("rejects requests that would wait longer than their timeout", () => {
     const { stretches } = flow({ ...requests, patience: 2 }, lane(1), 0, 10, 0);
     expect(stretches).toMatchObject([
       { from: 0, to: 2, failed: 0, backlog: [0, 100] },
@@ -50,7 +50,7 @@ describe("the flow of requests", () => {
     ]);
   });
 
-  it("is what the fluid does in tiny steps", () => {
+  it("matches a stepwise integration of the fluid model", () => {
     const share = fc.double({ min: 0, max: 1, noNaN: true });
     fc.assert(
       fc.property(
@@ -98,13 +98,13 @@ describe("latency", () => {
       expect(latency[name]).toBeCloseTo(-Math.log(1 - q) / 20, 9);
   });
 
-  it("is longer by what the way takes", () => {
+  it("increases by the network delay", () => {
     const late = latencyOf([stretch({ lane: lane(1, { delay: 0.3 }) })], requests)!;
     expect(late.mean).toBeCloseTo(0.35, 12);
     expect(late.p50).toBeCloseTo(0.3 + Math.LN2 / 20, 9);
   });
 
-  it("is a mixture of what the requests of each stretch take, by how many they are", () => {
+  it("is the mixture of the segments' latencies, weighted by their requests", () => {
     const quick = stretch({ served: 10, lane: lane(1, { speed: 2 }) });
     const slow = stretch({ served: 30 });
     const at = latencyOf([quick, slow], requests)!.p95;
@@ -112,18 +112,18 @@ describe("latency", () => {
     expect(tail).toBeCloseTo(0.05, 9);
   });
 
-  it("is null where nobody is answered", () => {
+  it("is null if no request is answered", () => {
     expect(latencyOf([stretch({ served: 0 })], requests)).toBeNull();
   });
 
-  it("of overload is that of customers in a queue that grows", () => {
-    // 100 a second at a server that answers 50: after 20 s the last waits about 20 s.
+  it("in overload matches a simulated growing queue", () => {
+    // 100 requests a second at a server that answers 50: after 20 s the last one waits about 20 s.
     const overload = stretch({ to: 20, offered: 100, served: 100, backlog: [0, 1000] });
     const { mean, p50, p95 } = latencyOf([overload], requests)!;
     const runs = Array.from({ length: 60 }, (_, run) => customers(100, 50, 20, 7 + run));
     const average = (of: (took: number[]) => number) => runs.reduce((sum, took) => sum + of(took), 0) / runs.length;
     const at = (q: number) => average((took) => took[Math.floor(q * took.length)]!);
-    // The backlog at the end is 1000 ± 55 in one run: ± 0.7 % in sixty.
+    // The final backlog is 1000 ± 55 in one run, or ± 0.7% over sixty.
     expect(mean).toBeCloseTo(10.02, 9);
     expect(Math.abs(average((took) => took.reduce((a, b) => a + b) / took.length) / mean - 1)).toBeLessThan(0.02);
     expect(Math.abs(at(0.5) / p50 - 1)).toBeLessThan(0.02);
@@ -131,7 +131,7 @@ describe("latency", () => {
   });
 });
 
-/** Sojourns, sorted, of the customers of one server in its first seconds. */
+/** Simulates the first seconds of a single-server queue and returns the sorted sojourn times. */
 function customers(arrivals: number, service: number, seconds: number, seed: number): number[] {
   let state = seed * 1_000_003;
   const random = () => {

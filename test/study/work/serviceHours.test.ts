@@ -15,7 +15,7 @@ const ask = (text: string, how: Partial<Ask> = {}) =>
   });
 
 describe("availability in service hours", () => {
-  it("counts the seconds of any span that lie in them, as counting hour by hour does", () => {
+  it("counts the service seconds of any span as an hour-by-hour count does", () => {
     const hour = fc.integer({ min: 0, max: 23 });
     const moment = fc.integer({ min: 0, max: 24 * 7 * 3 });
     fc.assert(
@@ -36,7 +36,7 @@ describe("availability in service hours", () => {
     );
   });
 
-  it("is that of any hour where failures strike and repairs end at any", () => {
+  it("equals the overall availability if failures and repairs are independent of the hour", () => {
     const { figures, unavailability, objectives } = ask(
       "node: {failures: {board: {life: {exponential: 990h}, repair: 10h}}}\nobjectives: {availability: 99.5%, hours: 08:00-20:00, days: 5}",
       { method: "exact" },
@@ -47,17 +47,17 @@ describe("availability in service hours", () => {
     expect(objectives).toMatchObject([{ verdict: "missed", asked: "99.5% (08:00-20:00, 5 days a week)" }]);
   });
 
-  it("loses as much as there is work on a repair where crews keep the same hours", { tags: "deep" }, () => {
+  it("loses just the working time of each repair if crews work the same hours", { tags: "deep" }, () => {
     const { figures, outagesPerYear, downtimePerYear } = ask(`horizon: 100y
 node: {failures: {board: {life: {exponential: 1000h}, repair: 6h}}}
 workingHours: {days: 5, hours: 8h, holidays: 0}
 objectives: {availability: 99%, hours: 08:00-16:00, days: 5}`);
     expect(figures.downtimeInHours!.mean! / outagesPerYear.mean! / HOUR).toBeCloseTo(6, 1);
-    // Nights and weekends come on top for those who count them.
+    // The overall downtime also includes nights and weekends.
     expect(downtimePerYear.mean! / outagesPerYear.mean! / HOUR).toBeGreaterThan(20);
   });
 
-  it("is not known where nothing was simulated and crews keep hours", { tags: "deep" }, () => {
+  it("is unknown without a simulation if crews have working hours", { tags: "deep" }, () => {
     const { figures, objectives } = ask(
       "workingHours: {}\nrepair: 6h\nobjectives: {availability: 99%, hours: 22:00-06:00}",
       { method: "exact" },
@@ -66,7 +66,7 @@ objectives: {availability: 99%, hours: 08:00-16:00, days: 5}`);
     expect(objectives[0]!.verdict).toBe("undecided");
   });
 
-  it.each(["20 o'clock", "25:00-26:00", "08:00-08:00"])("refuses %s", (hours) => {
+  it.each(["20 o'clock", "25:00-26:00", "08:00-08:00"])("rejects %s", (hours) => {
     const found = problems(`architecture: single\nobjectives: {hours: "${hours}"}`);
     expect(found).toEqual([expect.stringMatching(/objectives\.hours.*08:00-20:00/)]);
   });

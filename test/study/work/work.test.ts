@@ -24,7 +24,7 @@ takeover: immediate
 coverage: 100%
 ${more}`;
 
-describe("a stream that has to be caught up with", () => {
+describe("a stream with a backlog", () => {
   const fraud = (demand: number, repair: string, more = "{}") =>
     server("50d", repair, `service: {demand: ${demand}/s, capacityPerNode: 1000/s}\nstream: ${more}`);
 
@@ -32,11 +32,11 @@ describe("a stream that has to be caught up with", () => {
     [600, 15],
     [500, 10],
     [900, 90],
-  ])("at %d of 1000 a second is caught up with %d min after an outage of 10: d·ρ/(1 − ρ)", (demand, minutes) => {
+  ])("at %d of 1000 a second catches up %d min after an outage of 10 min: d·ρ/(1 − ρ)", (demand, minutes) => {
     const { figures } = ask(fraud(demand, "10min"));
     expect(figures.caughtUpAfterP95!.mean! / MIN).toBeCloseTo(minutes, 1);
     expect(figures.caughtUpAfter!.mean! / MIN / minutes).toBeGreaterThan(0.999);
-    // An outage that comes while the last one is being caught up with makes it longer, once in hundreds.
+    // Once in hundreds, an outage occurs during a catch-up and lengthens it.
     expect(figures.caughtUpAfter!.mean! / MIN / minutes).toBeLessThan(1.02);
   });
 
@@ -48,30 +48,30 @@ describe("a stream that has to be caught up with", () => {
     expect(result.objectives.find(({ name }) => name === "caught up")!.verdict).toBe("missed");
   });
 
-  it("is followed beside a rare outage that is drawn more often, and not known where nothing is simulated", () => {
+  it("is tracked alongside a rare-event simulation, and unknown without any simulation", () => {
     const pair = fraud(500, "{exponential: 10min}").replace("single", "active-passive");
     expect(ask(pair, { method: "accelerated" }).figures.behind!.high).toBeLessThan(0.001);
     expect(ask(pair, { method: "exact" }).figures.behind).toEqual({ mean: null, low: 0, high: Infinity, level: 1 });
   });
 
-  it("that leaves no capacity over is never caught up with, which is said", () => {
+  it("without spare capacity never catches up, and causes a warning", () => {
     for (const horizon of ["10y", "90d\nwarmup: 1y"]) {
       const result = ask(fraud(1000, "10min", `{caughtUp: 1h}\nhorizon: ${horizon}`), { replications: 30 });
       expect(result.warnings.map(({ code }) => code)).toContain("never-caught-up");
       expect(result.figures.behind!.mean).toBeGreaterThan(0.9);
-      // Hardly a year goes by in which nothing has waited for longer than that.
+      // Almost every year has work that waits longer than that.
       expect(result.objectives.find(({ name }) => name === "caught up")!.verdict).toBe("missed");
     }
   });
 });
 
-describe("work with a deadline on a server that fails", () => {
-  /** P(N = n) of a Poisson number, and P(n exponential repairs of mean 1 take longer than x). */
+describe("a batch deadline on a server that fails", () => {
+  /** P(N = n) of a Poisson variable, and P(n exponential repairs of mean 1 take longer than x). */
   const poisson = (n: number, mean: number): number => (n === 0 ? Math.exp(-mean) : (poisson(n - 1, mean) * mean) / n);
   const longer = (n: number, x: number): number =>
     Array.from({ length: n }, (_, k) => poisson(k, x)).reduce((a, b) => a + b, 0);
 
-  it("is missed when outages eat the slack: a compound Poisson sum", () => {
+  it("is missed when outages use up the slack: a compound Poisson sum", () => {
     const [life, repair, takes, slack] = [100, 2, 5, 3];
     const result = ask(
       server(
@@ -80,7 +80,7 @@ describe("work with a deadline on a server that fails", () => {
         `batch: {takes: ${takes}h, deadline: ${takes + slack}h}\nhorizon: 5y`,
       ),
     );
-    // Repairs that begin while it works, and before them, where the server is down when it begins, the rest of one.
+    // Count the repairs that start while the job runs, plus the rest of one if the server is down when it starts.
     const down = repair / (life + repair);
     const missed = Array.from({ length: 20 }, (_, n) => {
       const repairs = (more: number) => longer(n + more, slack / repair);
@@ -89,11 +89,11 @@ describe("work with a deadline on a server that fails", () => {
     expectCovers(result, "deadlinesMissedPerYear", (missed * YEAR) / (24 * HOUR), 0.3);
   });
 
-  it("is missed more often where an outage makes it start over: there must be time for it after the last one", () => {
+  it("is missed more often if an outage restarts the job, which must then fit after the last outage", () => {
     const [life, repair, takes, slack] = [100, 1, 5, 3];
     const batch = `batch: {takes: ${takes}h, deadline: ${takes + slack}h, startsOver: true}`;
     const result = ask(server(`${life}h`, `${repair}h`, `${batch}\nhorizon: 5y`));
-    // In time: n failures and their repairs fit into the slack, and then none comes while it works.
+    // The job is on time if n failures and their repairs fit into the slack and none follows while it runs.
     const inTime = (left: number) =>
       Array.from({ length: slack + 1 }, (_, n) => {
         const until = Math.max(0, left - n * repair) / life;
@@ -101,14 +101,14 @@ describe("work with a deadline on a server that fails", () => {
           ? 0
           : 1 - Array.from({ length: n }, (_, k) => poisson(k, until)).reduce((a, b) => a + b, 0);
       }).reduce((a, b) => a + b, 0) * Math.exp(-takes / life);
-    // Where the server is down when it begins, the rest of a repair comes first, which may be any.
+    // If the server is down when the job starts, a uniformly distributed rest of a repair comes first.
     const rests = Array.from({ length: 1000 }, (_, i) => inTime(slack - (repair * (i + 0.5)) / 1000));
     const down = repair / (life + repair);
     const done = (1 - down) * inTime(slack) + (down * rests.reduce((a, b) => a + b, 0)) / 1000;
     expectCovers(result, "deadlinesMissedPerYear", ((1 - done) * YEAR) / (24 * HOUR), 0.3);
   });
 
-  it("is missed every time where it cannot be done, and never where nothing fails", () => {
+  it("is always missed if the job cannot fit, and never if nothing fails", () => {
     const always = ask(server("1000000000y", "{exponential: 1h}", "batch: {takes: 3h}"), { replications: 3 });
     expect(always.figures.deadlinesMissedPerYear!.mean).toBeNull();
     const late = ask(server("10d", "4d", "batch: {takes: 23.99h}\nhorizon: 2y"), { replications: 30 });
@@ -117,7 +117,7 @@ describe("work with a deadline on a server that fails", () => {
   });
 });
 
-describe("requests that queue for the nodes that serve", () => {
+describe("requests that queue for the serving nodes", () => {
   const pool = (more = "") => `architecture: active-active
 nodes: 4
 service: {demand: 250/s, capacityPerNode: 100/s, minimum: 50%}
@@ -127,7 +127,7 @@ takeover: immediate
 coverage: 100%
 requests: {takes: 10ms${more}}`;
 
-  /** Answers to so many requests, played one by one: each goes to the server that is free first. */
+  /** Returns the p99 latency of individually simulated requests, each sent to the server that is free first. */
   function played(servers: number, demand: number, takes: number): number {
     let state = 12345;
     const exponential = (mean: number) => {
@@ -144,7 +144,7 @@ requests: {takes: 10ms${more}}`;
     return times.sort((a, b) => a - b)[Math.floor(0.99 * times.length)]!;
   }
 
-  it("take as long as requests that are played one by one, with all nodes and with one lost; with two the queue only grows", {
+  it("match individually simulated requests with all nodes and with one lost; with two lost the queue is unstable", {
     tags: "deep",
   }, () => {
     const { figures } = ask(pool(), { replications: 3 });
@@ -153,7 +153,7 @@ requests: {takes: 10ms${more}}`;
     expect(figures.latencyP99TwoLost!.mean).toBe(Infinity);
   });
 
-  it("take as long where pods share the nodes, of which each has its part and none more", () => {
+  it("have the same latency if pods share the nodes in equal parts", () => {
     const shared = pool().replace(
       "architecture: active-active",
       "architecture: orchestrated\npods: {count: 8, perNode: 2}",
@@ -165,14 +165,15 @@ requests: {takes: 10ms${more}}`;
       expect(together![name]!.mean).toBeCloseTo(alone![name]!.mean!, 12);
   });
 
-  it("take longer than asked while too few nodes work", () => {
-    // 60 ms are kept by four nodes (52 ms) and not by three (86 ms): all four work (10/11)⁴ of the time.
+  it("exceed the latency limit while too few nodes work", () => {
+    // Four nodes meet 60 ms (52 ms) and three do not (86 ms). All four work (10/11)⁴ of the time.
     expectCovers(ask(pool(", p99: 60ms"), { replications: 100 }), "timeAboveLatency", 1 - (10 / 11) ** 4);
   });
 });
 
-describe("requests to a node that is lost and not yet missed", () => {
-  // Three of four keep 100 ms (86 ms), two do not. Each node works, has failed unseen, or is in repair, by itself.
+describe("requests to a node whose failure is undetected", () => {
+  // Three of four nodes meet 100 ms (86 ms), two do not. Each node is independently working, failed undetected, or in
+  // repair.
   const pool = `architecture: active-active
 nodes: 4
 service: {demand: 250/s, capacityPerNode: 100/s, minimum: 50%}
@@ -184,12 +185,14 @@ requests: {takes: 10ms, p99: 100ms}`;
   const [up, inRepair] = [100 / 105, 4 / 105];
   const slow = 1 - (up ** 4 + 4 * up ** 3 * inRepair);
 
-  it("are not answered in time, a quarter of all: solved, and simulated", { tags: "deep" }, () => {
+  it("are a quarter of all and miss the latency limit, in both the exact solution and the simulation", {
+    tags: "deep",
+  }, () => {
     expect(ask(pool, { method: "exact" }).figures.timeAboveLatency!.mean! / slow).toBeCloseTo(1, 9);
     expectCovers(ask(pool, { replications: 100 }), "timeAboveLatency", slow);
   });
 
-  it("are told of beside the p99 latency, which is solved as it is simulated", () => {
+  it("are noted next to the p99 latency, which is the same solved and simulated", () => {
     const [solved, simulated] = (["exact", "crude"] as const).map((method) => ask(pool, { method, replications: 3 }));
     for (const name of ["latencyP99", "latencyP99OneLost", "latencyP99TwoLost"])
       expect(solved!.figures[name]).toEqual(simulated!.figures[name]);
@@ -199,7 +202,7 @@ requests: {takes: 10ms, p99: 100ms}`;
   });
 });
 
-describe("what is asked of work and cannot be", () => {
+describe("an invalid workload", () => {
   it.each([
     ["stream: {}", "stream: needs to know how much there is to do"],
     ["requests: {takes: 1s}", "requests: needs to know how much there is to do"],
@@ -217,7 +220,7 @@ describe("what is asked of work and cannot be", () => {
     expect(problems(`architecture: single\n${text}`).join("\n")).toContain(message);
   });
 
-  it("of several services at once, is said", () => {
+  it("on several services at once causes a warning", () => {
     const { warnings, figures } = ask("architecture: n+1\nnodes: 4\nbatch: {takes: 3h}", { replications: 3 });
     expect(warnings.map(({ code }) => code)).toContain("several-services");
     expect(figures).not.toHaveProperty("deadlineYears");
@@ -234,23 +237,24 @@ describe("a demand that changes over day and year", () => {
       `service: {demand: ${demand}/s, capacityPerNode: 1000/s, minimum: 50%}\nstream: {}\n${pattern}`,
     );
 
-  it("half of it all day is caught up with as half the demand is", () => {
+  it("at 50% all day catches up like half the demand", () => {
     const half = ask(fraud(1200, "10min", hours(every(() => 0.5)))).figures;
     expect(half.caughtUpAfterP95!.mean! / MIN).toBeCloseTo(15, 1);
   });
 
-  it("what comes in above the capacity at noon waits until the evening, though nothing fails", () => {
-    // From 10 to 14 h 1200 a second come in, else 600, and 1000 are done: 4 h · 200 take 4 h · 200/400 = 2 h.
+  it("above capacity at noon waits until the evening, even though nothing fails", () => {
+    // From 10:00 to 14:00 the input is 1200 a second, otherwise 600, and the capacity is 1000. A backlog of 4 h · 200
+    // takes 4 h · 200/400 = 2 h.
     const noon = fraud(1200, "10min", hours(every((h) => (h >= 10 && h < 14 ? 1 : 0.5)))).replace("50d", "1000000000y");
     const { behind, caughtUpAfter } = ask(noon, { replications: 3 }).figures;
     expect(behind!.mean).toBeCloseTo(6 / 24, 3);
     expect(caughtUpAfter!.mean! / HOUR).toBeCloseTo(6, 6);
   });
 
-  it("waits each day alike in a thousand years, in the busy months alone, and is late each time", {
+  it("builds the same backlog every day for a thousand years, only in the busy months, and is late each time", {
     tags: "deep",
   }, () => {
-    // As above, from November on; what is left over at 14 h has to be done by 15 h, and is at 16 h.
+    // The noon peak again, from November on. The backlog at 14:00 is due by 15:00 and is cleared at 16:00.
     const noon = fraud(1200, "10min", hours(every((h) => (h >= 10 && h < 14 ? 1 : 0.5)))).replace("50d", "1000000000y");
     const months = `months: [${Array.from({ length: 12 }, (_, month) => (month < 10 ? "50%" : "100%")).join(", ")}]`;
     const busy = (text: string) => text.replace("stream: {}", "stream: {caughtUp: 1h}\nhorizon: 1000y");
@@ -263,14 +267,14 @@ describe("a demand that changes over day and year", () => {
     expect(season.caughtUpLatePerYear!.mean! / 365.25).toBeCloseTo(1 / 6, 3);
   });
 
-  it("says how long the nodes are enough", () => {
+  it("reports how long the nodes suffice", () => {
     const grows = fraud(500, "10min", "pattern: {growth: 100%}").replace("single", "active-active\nnodes: 4");
     const { enoughFor, enoughForOneLost } = ask(grows, { replications: 3 }).figures;
     expect(enoughFor!.mean! / YEAR).toBeCloseTo(3, 9);
     expect(enoughForOneLost!.mean! / YEAR).toBeCloseTo(Math.log2(6), 9);
   });
 
-  it("keeps the latency where only the busy hours need every node", () => {
+  it("meets the latency limit more often if only the busy hours need every node", () => {
     const pool = `architecture: active-active
 nodes: 4
 service: {demand: 250/s, capacityPerNode: 100/s, minimum: 50%}
@@ -280,7 +284,7 @@ takeover: immediate
 coverage: 100%
 requests: {takes: 10ms, p99: 60ms}
 ${hours(every((h) => (h < 6 ? 1 : 0.4)))}`;
-    // At night 100 a second come in, which two nodes answer in 57 ms and one does not.
+    // At night the input is 100 a second, which two nodes answer in 57 ms and one cannot.
     const up = 10 / 11;
     const atLeast2 = 1 - (1 - up) ** 4 - 4 * up * (1 - up) ** 3;
     expectCovers(ask(pool, { replications: 100 }), "timeAboveLatency", 0.25 * (1 - up ** 4) + 0.75 * (1 - atLeast2));

@@ -7,13 +7,16 @@ import { mean, platformIncidents } from "./play.js";
 
 const COUNT = 2000;
 
-/** By hand from the settings: how much later than the service its clients are back, at least, at most and on average, in seconds. */
+/**
+ * How many seconds after the service its clients recover, computed by hand from the settings: minimum, maximum and
+ * mean.
+ */
 interface Bounds {
   readonly platform: Platform;
   readonly fault: FaultKind;
   readonly settings?: object;
   readonly later: readonly [least: number, most: number];
-  /** Half way unless told. */
+  /** Default: the midpoint. */
   readonly average?: number;
 }
 
@@ -25,28 +28,28 @@ const byHand: readonly Bounds[] = [
   { platform: "windows", ...second },
   { platform: "vsphere", ...second, settings: { monitoring: true } },
   { platform: "serf", ...second },
-  // A look each second.
+  // A refresh every second.
   { platform: "akka", ...second },
-  // The rules follow the endpoints within a second, an attempt each second.
+  // The routing rules follow the endpoints within a second, and clients retry every second.
   { platform: "kubernetes", fault: "hostLoss", later: [0, 2] },
-  // Two checks passed, 3 s apart, and an attempt each second.
+  // Two passed checks 3 s apart, and a retry every second.
   { platform: "patroni", fault: "kill", later: [3, 7] },
   { platform: "patroni", fault: "hostLoss", later: [3, 7] },
   { platform: "patroni", fault: "kill", settings: { clients: { checkEvery: 0, ttl: 30 } }, later: [0, 31] },
-  // Names live 5 s, an attempt each second.
+  // A DNS TTL of 5 s, and a retry every second.
   { platform: "rds", fault: "kill", later: [0, 6] },
   { platform: "aurora", fault: "kill", later: [0, 6] },
   { platform: "rds", fault: "kill", settings: { clients: { ttl: 60 } }, later: [0, 61] },
-  // The router looks each half second, an attempt each second.
+  // The router refreshes every half second, and clients retry every second.
   { platform: "innodb-cluster", fault: "kill", later: [0, 1.5] },
   { platform: "etcd", fault: "kill", later: [0, 0.025] },
-  // Waits of U(0, a): what is left of one at any moment is a/3 on average.
+  // With waits of U(0, a), the mean remainder at a random moment is a/3.
   { platform: "consul", fault: "kill", later: [0, 0.4375], average: 0.4375 / 3 },
   { platform: "zookeeper", fault: "kill", later: [0, 1], average: 1 / 3 },
   { platform: "redis-cluster", fault: "kill", later: [0, 1], average: 1 / 3 },
   // Waits of 1 s, then 1.5 s.
   { platform: "vault", fault: "kill", later: [0, 1.5], average: 0.75 },
-  // Waits of U(0.8, 1.2): E[W²]/2E[W].
+  // With waits of U(0.8, 1.2), the mean remainder is E[W²]/2E[W].
   { platform: "kafka", fault: "kill", later: [0, 1.2], average: (1 + 0.4 ** 2 / 12) / 2 },
   ...(["haproxy", "nginx", "aws-alb", "corosync", "mongodb", "cassandra", "galera"] as const).map((platform) => ({
     platform,
@@ -55,30 +58,30 @@ const byHand: readonly Bounds[] = [
   })),
 ];
 
-describe("clients after their service", () => {
+describe("client recovery after the service is restored", () => {
   it.each(byHand.map((row) => [`${row.platform} ${row.fault} ${JSON.stringify(row.settings ?? {})}`, row] as const))(
     "%s",
     (_, { platform, fault, settings, later: [least, most], average = (least + most) / 2 }) => {
       const later = platformIncidents(platform, fault, settings, COUNT).map((one) => one.reached - one.restored);
       expect(Math.min(...later)).toBeGreaterThanOrEqual(least - 1e-9);
       expect(Math.max(...later)).toBeLessThanOrEqual(most + 1e-9);
-      // Nothing within these bounds deviates by more than half of them.
+      // The standard deviation is at most half the distance between the bounds.
       expect(Math.abs(mean(later) - average)).toBeLessThanOrEqual((2.5 * (most - least)) / Math.sqrt(COUNT) + 1e-9);
     },
   );
 
-  it("every platform says how its clients find it, and each says so with a source", () => {
+  it("has presets on every platform", () => {
     for (const platform of Object.keys(PLATFORMS) as Platform[]) {
       expect(Object.keys(protocolOf(platform).defaults.clients ?? {}), platform).not.toHaveLength(0);
     }
   });
 });
 
-describe("a node that answers nothing holds its clients up", () => {
+describe("an unresponsive node blocks", () => {
   const seenOf = (platform: Platform, fault: FaultKind, settings: object = {}) =>
     platformIncidents(platform, fault, settings, COUNT);
 
-  it("Kafka's for request.timeout.ms, however soon its partitions are led elsewhere", () => {
+  it("Kafka's clients for request.timeout.ms, however soon its partitions get new leaders", () => {
     for (const { restored, reached } of seenOf("kafka", "hostLoss")) {
       expect(restored).toBeLessThanOrEqual(9 * 1.125);
       expect(reached).toBe(30);
@@ -88,12 +91,12 @@ describe("a node that answers nothing holds its clients up", () => {
     }
   });
 
-  it("not those of Kafka's partitions, when it is the controller that is lost", { tags: "deep" }, () => {
+  it("no Kafka client if it is the controller", { tags: "deep" }, () => {
     for (const { restored, reached } of seenOf("kafka", "hostLoss", { struck: "controller" }))
       expect(reached).toBe(restored);
   });
 
-  it("MongoDB's until the driver's monitor gives up: 10 to 20 s", { tags: "deep" }, () => {
+  it("MongoDB's clients until the driver's monitor times out, after 10 to 20 s", { tags: "deep" }, () => {
     const seen = seenOf("mongodb", "hostLoss");
     for (const { restored, reached } of seen) {
       expect(reached).toBeGreaterThanOrEqual(Math.max(restored, 10));
@@ -102,7 +105,7 @@ describe("a node that answers nothing holds its clients up", () => {
     expect(Math.max(...seen.map(({ reached }) => reached))).toBeGreaterThan(19.9);
   });
 
-  it("of etcd one client in as many as there are members", () => {
+  it("one in n clients of an etcd cluster with n members", () => {
     for (const members of [3, 5]) {
       const held = seenOf("etcd", "partition", { members }).filter(({ restored, reached }) => reached > restored + 0.1);
       const share = 1 / members;
@@ -110,7 +113,7 @@ describe("a node that answers nothing holds its clients up", () => {
     }
   });
 
-  it("keepalived's until TCP sends again what was lost: after an address moved at 2.6 to 3.6 s, at 3 or 6.2 s", () => {
+  it("keepalived's clients until the next TCP retransmission: at 3 or 6.2 s, for an address that moves at 2.6 to 3.6 s", () => {
     const seen = new Set(seenOf("keepalived", "hostLoss").map(({ reached }) => reached.toFixed(6)));
     expect(seen).toEqual(new Set(["3.000000", "6.200000"]));
   });

@@ -12,17 +12,17 @@ import { type Incident, playIncident } from "../../../../src/solvers/simulation/
 import { Simulation } from "../../../../src/solvers/simulation/simulation.js";
 import { protocolOf } from "../../protocolOf.js";
 
-/** Incidents of a model until its clients are back. */
+/** Simulates incidents of a model until its clients have recovered. */
 export function incidents(model: Model, count: number, seed = "clients"): Incident[] {
   const simulation = new Simulation(model, masterKey(seed));
   return Array.from({ length: count }, (_, i) => playIncident(simulation, i, "reached"));
 }
 
-/** Servers that serve again `after` seconds, every time. */
+/** Creates a model of servers that always recover after `after` seconds. */
 export const serversBack = (after: number) =>
   inSteps([{ name: "all", law: deterministic({ value: after }), ends: "both" }]);
 
-/** When clients are back, incident by incident, after servers that were back `after` seconds. */
+/** Returns the clients' recovery time in each incident, for servers that recover after `after` seconds. */
 export const backAfter = (after: number, settings: ClientsSettings, silent = false, count = 4000): number[] =>
   incidents(withClients(serversBack(after), clientsWay(settings, silent)), count).map(({ reached }) => reached);
 

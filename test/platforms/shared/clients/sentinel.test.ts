@@ -8,14 +8,17 @@ import { incidents, mean, platformIncidents } from "./play.js";
 
 const COUNT = 4000;
 
-/** When those whom clients ask know the new master, and when it first serves; with the INFO of all sentinels long ago, as in a fresh cluster. */
+/** Samples when the new master first serves, and when the sentinels announce it to clients. */
 function announced(fault: FaultKind, settings: object) {
   const model = PLATFORMS.sentinel.incident({ ...PLATFORMS.sentinel.defaults, ...settings }, fault);
   const told = sideBySide(model, { told: "announced", learn: [] });
   return incidents(told, COUNT).map(({ restored, reached }) => ({ ttr: restored, switchMaster: reached }));
 }
 
-/** Quantiles of what was predicted within the 99 % interval of those measured, widened by `slack` seconds. */
+/**
+ * Checks that the predicted quantiles lie within the 99% confidence intervals of the measured ones, widened by `slack`
+ * seconds.
+ */
 function expectWithin(predicted: readonly number[], measured: readonly number[], slack: number): void {
   const [ours, theirs] = [predicted, measured].map((times) => [...times].sort((a, b) => a - b)) as [number[], number[]];
   for (const q of [0.05, 0.5, 0.95]) {
@@ -36,29 +39,33 @@ describe("+switch-master of Redis Sentinel 7.0.15", () => {
   it.each([
     ["sigkill_master", "kill", 65],
     ["partition_master", "partition", 40],
-  ] as const)("%s: as late as measured, and as much later than the new master serves", (named, fault, trials) => {
-    const seen = measured.filter((row) => row.fault === named);
-    expect(seen).toHaveLength(trials);
-    // Measured on fresh clusters, whose last INFO was never within the second before the failure was agreed upon.
-    const predicted = announced(fault, { downAfter: 1, infoPeriod: 1e6 });
-    // Nothing closer than 50 ms means anything on the machine that measured.
-    expectWithin(
-      predicted.map((one) => one.switchMaster),
-      seen.map((one) => one.switchMaster),
-      0.1,
-    );
-    const gap = (one: { ttr: number; switchMaster: number }) => one.switchMaster - one.ttr;
-    expectWithin(predicted.map(gap), seen.map(gap), 0.05);
-  });
+  ] as const)(
+    "%s: comes as late as measured, both after the fault and after the new master serves",
+    (named, fault, trials) => {
+      const seen = measured.filter((row) => row.fault === named);
+      expect(seen).toHaveLength(trials);
+      // Measured on fresh clusters, whose last INFO was never within the second before ODOWN.
+      const predicted = announced(fault, { downAfter: 1, infoPeriod: 1e6 });
+      // The measurements have a resolution of 50 ms.
+      expectWithin(
+        predicted.map((one) => one.switchMaster),
+        seen.map((one) => one.switchMaster),
+        0.1,
+      );
+      const gap = (one: { ttr: number; switchMaster: number }) => one.switchMaster - one.ttr;
+      expectWithin(predicted.map(gap), seen.map(gap), 0.05);
+    },
+  );
 
-  it("comes up to a second sooner where an INFO was due in between, as most are after a long down-after", {
+  it("comes up to a second sooner if an INFO was due in between, as it usually is with a long down-after", {
     tags: "deep",
   }, () => {
     const gap = (downAfter: number) => {
       const seen = announced("kill", { downAfter }).map(({ ttr, switchMaster }) => switchMaster - ttr);
       return { mean: mean(seen), least: Math.min(...seen), most: Math.max(...seen) };
     };
-    // A second after the replica's link is gone every sentinel asks once a second: what is left of one is anything, then a tick.
+    // A second after the replica's link goes down, every sentinel sends INFO once a second. The wait is a random part
+    // of that, plus a tick.
     const [second, tick] = [1 + 53.099 / (2 * 713), 0.713 / 10];
     expect(gap(30).mean).toBeCloseTo(second / 2 + tick, 1);
     expect(gap(30).least).toBeGreaterThanOrEqual(0.052);
@@ -67,16 +74,19 @@ describe("+switch-master of Redis Sentinel 7.0.15", () => {
   });
 });
 
-describe("what a client that asks Sentinel reports, from production", () => {
+describe("production reports of clients that use Sentinel", () => {
   it.each([
     [3, 4.5],
     [0.2, 1.5],
-  ])("down-after %s s: back after %s s, while the new master has served for a second", (downAfter, reported) => {
-    const seen = platformIncidents("sentinel", "kill", { downAfter }, COUNT);
-    const back = seen.map(({ reached }) => reached).sort((a, b) => a - b);
-    // It was told to a tenth of a second.
-    expect(back[quantileRank(COUNT, 0.05) - 1]).toBeLessThanOrEqual(reported + 0.05);
-    expect(back[quantileRank(COUNT, 0.95) - 1]).toBeGreaterThanOrEqual(reported - 0.05);
-    expect(mean(back) - mean(seen.map(({ restored }) => restored))).toBeGreaterThan(0.8);
-  });
+  ])(
+    "down-after %s s: clients recover after %s s, when the new master has served for a second",
+    (downAfter, reported) => {
+      const seen = platformIncidents("sentinel", "kill", { downAfter }, COUNT);
+      const back = seen.map(({ reached }) => reached).sort((a, b) => a - b);
+      // The reports are rounded to a tenth of a second.
+      expect(back[quantileRank(COUNT, 0.05) - 1]).toBeLessThanOrEqual(reported + 0.05);
+      expect(back[quantileRank(COUNT, 0.95) - 1]).toBeGreaterThanOrEqual(reported - 0.05);
+      expect(mean(back) - mean(seen.map(({ restored }) => restored))).toBeGreaterThan(0.8);
+    },
+  );
 });

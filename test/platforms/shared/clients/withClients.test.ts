@@ -13,7 +13,7 @@ import { protocolOf } from "../../protocolOf.js";
 import { backAfter, incidents, mean, platformIncidents, serversBack } from "./play.js";
 
 const COUNT = 4000;
-/** Kolmogorov-Smirnov at 0.0001, one sample against a law and two samples. */
+/** Critical value of the one-sample Kolmogorov-Smirnov test at the 0.0001 level. The two-sample test scales it. */
 const CRITICAL = 2.23 / Math.sqrt(COUNT);
 
 function distance(values: readonly number[], law: (value: number) => number): number {
@@ -25,7 +25,7 @@ function distance(values: readonly number[], law: (value: number) => number): nu
 
 const uniform = (from: number, to: number) => (value: number) => Math.min(1, Math.max(0, (value - from) / (to - from)));
 
-/** Twins in plain code: one uniform after another. */
+/** Samples a reference implementation that draws plain uniforms. */
 function twin(draw: (uniform: () => number) => number): number[] {
   const streams = new Streams(masterKey("twin"), ["all"]);
   return Array.from({ length: COUNT }, (_, i) => {
@@ -45,43 +45,43 @@ function expectAlike(one: readonly number[], other: readonly number[]): void {
   expect(most).toBeLessThan(CRITICAL * Math.SQRT2);
 }
 
-describe("the way of clients, in closed form", () => {
-  it("a name that lives 60 s is believed for any part of them after the service is back", () => {
+describe("client recovery in closed form", () => {
+  it("a DNS TTL of 60 s adds a uniform delay of up to 60 s", () => {
     expect(distance(backAfter(5, { ttl: 60 }), uniform(5, 65))).toBeLessThan(CRITICAL);
   });
 
-  it("a driver's look comes anywhere in its interval", () => {
+  it("a driver's refresh adds a uniform delay of up to its interval", () => {
     expect(distance(backAfter(5, { refresh: 3 }), uniform(5, 8))).toBeLessThan(CRITICAL);
   });
 
-  it("a load balancer's check comes anywhere in its interval, and must be passed again and again", () => {
+  it("a load balancer's first check falls uniformly in its interval, and the remaining checks follow", () => {
     expect(distance(backAfter(5, { checkEvery: 3, checksPassed: 2 }), uniform(8, 11))).toBeLessThan(CRITICAL);
     expect(distance(backAfter(5, { checkEvery: 3, checksPassed: 5 }), uniform(17, 20))).toBeLessThan(CRITICAL);
   });
 
-  it("attempts that keep an interval find the service any part of it later, whenever it is back", () => {
+  it("retries at a fixed interval add a uniform delay of up to that interval, whenever the service recovers", () => {
     for (const after of [0.3, 5, 7.7]) {
       expect(distance(backAfter(after, { retry: 2 }), uniform(after, after + 2))).toBeLessThan(CRITICAL);
     }
   });
 
-  it("steps add up", () => {
+  it("the delays of several steps add up", () => {
     const back = backAfter(5, { ttl: 60, checkEvery: 10, checksPassed: 3, retry: 2 });
-    // U(0, 60) + U(0, 10) + 20 + U(0, 2), each independent of the others.
+    // U(0, 60) + U(0, 10) + 20 + U(0, 2), all independent.
     expect(Math.min(...back)).toBeGreaterThanOrEqual(25);
     expect(Math.max(...back)).toBeLessThanOrEqual(97);
     const deviation = Math.sqrt((60 ** 2 + 10 ** 2 + 2 ** 2) / 12);
     expect(Math.abs(mean(back) - (25 + 36))).toBeLessThan((5 * deviation) / Math.sqrt(COUNT));
   });
 
-  it("without any of it clients are back with the service", () => {
+  it("without any steps, clients recover with the service", () => {
     expect(new Set(backAfter(5, {}))).toEqual(new Set([5]));
     expect(new Set(backAfter(5, { retry: 0, ttl: 0 }, true))).toEqual(new Set([5]));
   });
 });
 
-describe("a client whose request nobody answers", () => {
-  /** TCP sends again 0.2, 0.6, 1.4, 3, 6.2… s after the first time: 0.2 × (2ᵏ − 1), and at most 120 s apart. */
+describe("a client whose request gets no reply", () => {
+  /** TCP retransmits 0.2, 0.6, 1.4, 3, 6.2… s after the first send: 0.2 × (2ᵏ − 1), and at most 120 s apart. */
   const resent = (after: number): number => {
     let at = 0;
     for (let wait = 0.2; ; wait = Math.min(120, 2 * wait)) {
@@ -91,7 +91,7 @@ describe("a client whose request nobody answers", () => {
   };
 
   it.each([0.1, 0.5, 2.6, 3.1, 40, 250, 500])(
-    "is refused by the new owner of an address when TCP sends it again, %s s",
+    "is refused by the address's new owner at the first TCP retransmission after %s s",
     (after) => {
       const back = new Set(backAfter(after, { resend: 0.2 }, true, 3));
       expect(back.size).toBe(1);
@@ -99,40 +99,41 @@ describe("a client whose request nobody answers", () => {
     },
   );
 
-  it("gives up at its own time-out, and then tries as clients do", () => {
+  it("gives up at its own timeout, and then retries", () => {
     expect(new Set(backAfter(5, { silenceTo: 30 }, true, 9))).toEqual(new Set([30]));
     expect(new Set(backAfter(45, { silenceTo: 30 }, true, 9))).toEqual(new Set([45]));
-    // Attempts 30, 33, 36, 39, 42, 45, 48 s after the fault: each takes 2 s to fail and waits 1 s.
+    // Attempts come 30, 33, 36, 39, 42, 45 and 48 s after the fault. Each takes 2 s to fail and is followed by a wait
+    // of 1 s.
     const tries = { silenceTo: 30, connect: 2, retry: 1 };
     expect(backAfter(46, tries, true, 1)[0]).toBeCloseTo(48, 9);
     expect(backAfter(29, tries, true, 1)[0]).toBe(30);
-    // Doubled: 30, 31, 33, 37, 41, 45, 49 s.
+    // With doubling: 30, 31, 33, 37, 41, 45 and 49 s.
     expect(backAfter(46, { silenceTo: 30, retry: 1, retryMost: 4 }, true, 1)[0]).toBeCloseTo(49, 9);
   });
 
-  it("gives up anywhere in a range", () => {
+  it("times out uniformly within a range", () => {
     expect(distance(backAfter(5, { silenceFrom: 10, silenceTo: 20 }, true), uniform(10, 20))).toBeLessThan(CRITICAL);
   });
 
-  it("gives up or is refused, whichever comes first", () => {
+  it("times out or is refused, whichever comes first", () => {
     expect(backAfter(3.1, { resend: 0.2, silenceTo: 4 }, true, 1)[0]).toBe(4);
     expect(backAfter(3.1, { resend: 0.2, silenceTo: 7 }, true, 1)[0]).toBeCloseTo(6.2, 9);
   });
 
-  it("is one whose connection was with the node struck: others need not wait", () => {
+  it("is one that was connected to the failed node, and the others do not wait", () => {
     const back = backAfter(5, { attached: 0.25, silenceTo: 30 }, true);
     expect(new Set(back)).toEqual(new Set([5, 30]));
     const held = back.filter((time) => time === 30).length / COUNT;
     expect(Math.abs(held - 0.25)).toBeLessThan(4 * Math.sqrt((0.25 * 0.75) / COUNT));
   });
 
-  it("waits for nothing where it is refused", () => {
+  it("does not wait if the node refuses connections", () => {
     expect(new Set(backAfter(5, { resend: 0.2, silenceTo: 30 }, false, 9))).toEqual(new Set([5]));
   });
 });
 
-describe("attempts ever farther apart", () => {
-  it("beside a slow, obvious twin: doubled up to a most, each by up to a fifth shorter or longer", () => {
+describe("exponential backoff", () => {
+  it("matches a reference implementation that doubles up to a cap, with 20% jitter", () => {
     const settings = { retry: 0.1, retryMost: 1, jitter: 0.2 };
     for (const after of [0.05, 1.3, 8]) {
       const byHand = twin((u) => {
@@ -146,7 +147,7 @@ describe("attempts ever farther apart", () => {
 });
 
 describe("servers and clients together", () => {
-  it("in one row or side by side, clients are back by the same law, and the row's is exact", () => {
+  it("the sequential and the concurrent model give the same distribution, and the sequential one is exact", () => {
     const way = clientsWay({ checkEvery: 3, checksPassed: 2 });
     const row = withClients(serversBack(5), way);
     expect("steps" in row).toBe(true);
@@ -164,7 +165,7 @@ describe("servers and clients together", () => {
     ).toBeLessThan(CRITICAL);
   });
 
-  it("never come back from what the servers never recover from", () => {
+  it("clients never recover if the servers never do", () => {
     for (const silent of [false, true]) {
       const never = withClients(
         inSteps([{ name: "seen", law: deterministic({ value: 1 }), ends: "detected" }]),
@@ -176,12 +177,12 @@ describe("servers and clients together", () => {
         restored: Number.NaN,
         reached: Number.NaN,
       });
-      // They do not try for ever.
+      // The clients stop retrying.
       expect(simulation.due).toBe(Number.POSITIVE_INFINITY);
     }
   });
 
-  it("never were away from a service that rode a fault out", () => {
+  it("clients see no outage if the service tolerates the fault", () => {
     const lasts = { ttl: 60, loopWait: 10, retryTimeout: 20 };
     const { patroni } = PLATFORMS;
     const cut = (seconds: number) =>
@@ -199,7 +200,7 @@ describe("servers and clients together", () => {
     protocolOf(platform).faults.map((fault) => [platform, fault] as const),
   );
   it.each(cases)(
-    "%s, %s: what the servers do is theirs, draw by draw, and clients come after them",
+    "%s, %s: clients leave the servers' random draws unchanged, and recover after them",
     (platform, fault) => {
       const protocol = protocolOf(platform);
       const alone = new Simulation(protocol.incident(protocol.defaults, fault), masterKey("clients"));
@@ -218,6 +219,6 @@ describe("servers and clients together", () => {
 it.each([
   [{ silenceFrom: 5, silenceTo: 3 }, "clients.silenceFrom (5 s) exceeds clients.silenceTo (3 s)"],
   [{ retry: 5, retryMost: 3 }, "clients.retry (5 s) exceeds clients.retryMost (3 s)"],
-])("settings of clients that contradict one another: %j", (settings, says) => {
+])("rejects contradictory client settings: %j", (settings, says) => {
   expect(() => clientsWay(settings)).toThrow(says);
 });

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { etcdRetries } from "../../../../src/platforms/patroni/etcdRetries.js";
 
-/** patroni/dcs/etcd.py _calculate_timeouts, loop by loop. */
+/** Loop-by-loop port of patroni/dcs/etcd.py _calculate_timeouts. */
 function timeouts(nodes: number, time: number): { nodes: number; perNode: number; tries: number } {
   let most = 4 - Math.min(nodes, 3);
   for (let left = nodes; left > 0; left--, most = 1) {
@@ -16,7 +16,7 @@ function timeouts(nodes: number, time: number): { nodes: number; perNode: number
   return { nodes: 0, perNode: 0, tries: 0 };
 }
 
-/** api_execute with a clock, while nothing ever answers: when it raises, seconds after it began. */
+/** Port of api_execute with a clock. Returns the seconds until it raises if nothing ever responds. */
 function raisesAt(retryTimeout: number, members: number, pause: number): number {
   let now = 0;
   const first = timeouts(members, retryTimeout);
@@ -29,7 +29,7 @@ function raisesAt(retryTimeout: number, members: number, pause: number): number 
   let connected = true;
   for (;;) {
     for (let node = 0; node < asked; node++) {
-      // What was sent on an open connection is waited for once, and not sent anew: POST is not idempotent.
+      // A request on an open connection is awaited once and not resent, because POST is not idempotent.
       if (connected) now += perNode;
       else for (let tried = 0; tried < tries; tried++) now += Math.max(1, perNode / 2);
       connected = false;
@@ -46,8 +46,8 @@ const retryTimeouts = fc.double({ min: 3, max: 60, noNaN: true });
 const members = fc.constantFrom(1, 2, 3, 5, 7);
 const pauses = fc.integer({ min: 10, max: 90 }).map((hundredths) => hundredths / 100);
 
-describe("an agent that reaches no member of etcd", () => {
-  it("gives up when Patroni's own loops do", () => {
+describe("a Patroni agent that reaches no etcd member", () => {
+  it("gives up at the same time as Patroni's own loops", () => {
     fc.assert(
       fc.property(retryTimeouts, members, pauses, (retryTimeout, count, pause) => {
         const { givesUpAt } = etcdRetries(retryTimeout, count, pause);
@@ -57,7 +57,7 @@ describe("an agent that reaches no member of etcd", () => {
     );
   });
 
-  it("sends its packets in order, and none after it gave up", () => {
+  it("sends its packets in order, and none after giving up", () => {
     fc.assert(
       fc.property(retryTimeouts, members, pauses, (retryTimeout, count, pause) => {
         const { sends, givesUpAt } = etcdRetries(retryTimeout, count, pause);
@@ -70,18 +70,18 @@ describe("an agent that reaches no member of etcd", () => {
     );
   });
 
-  it("three members and 14 s by hand: 4.67 s, twice 2.33 s, three times 2.33 s for the list", () => {
+  it("matches a hand calculation for three members and 14 s: 4.67 s, twice 2.33 s, and three times 2.33 s for the member list", () => {
     const { sends, givesUpAt } = etcdRetries(14, 3, 0.5);
     expect(givesUpAt).toBeCloseTo(49 / 3, 9);
-    // Each connection has its first packet, and another a second later.
+    // Each connection sends a SYN, and another a second later.
     const firsts = sends.filter(({ of }) => of !== "connection").filter((_, i) => i % 2 === 0);
     expect(firsts.map(({ at }) => at.toFixed(2))).toEqual(["4.67", "7.00", "9.33", "11.67", "14.00"]);
   });
 });
 
-it("17 partitions of Patroni 3.0.2 with one etcd: the last write came so long before the key expired", () => {
-  // Measured: 10.5 to 10.9 s at 20/5/5, 5.5 to 12.0 s at 30/10/10. The key expires ttl − loop_wait after the look at which
-  // renewing began, and is found gone at a scan every half second; the last write is just before the demotion.
+it("matches the gap between the last write and key expiry in 17 partitions of Patroni 3.0.2 with one etcd member", () => {
+  // Measured: 10.5 to 10.9 s at 20/5/5, and 5.5 to 12.0 s at 30/10/10. The key expires ttl − loop_wait after the loop
+  // in which renewal began, and is removed by a scan every half second. The last write is just before the demotion.
   for (const [ttl, loopWait, retryTimeout, least, most] of [
     [20, 5, 5, 10.5, 10.9],
     [30, 10, 10, 5.5, 12.0],

@@ -27,7 +27,10 @@ const A = 0;
 const B = 1;
 const C = 2;
 
-/** Followers A, B, C… of a lost leader, all of which have the shortest timeout, and what their handlers say. */
+/**
+ * Creates followers A, B, C… of a lost leader, all with the shortest timeout, and records the messages that their
+ * handlers send.
+ */
 function cluster(followers: number, preVote = false) {
   const world = createIncidentWorld<RaftWorld>(raftLayout(followers, 0));
   world.vote.fill(NOBODY);
@@ -82,7 +85,7 @@ function cluster(followers: number, preVote = false) {
 }
 
 describe("a Raft election", () => {
-  it("a follower whose lease has not run out refuses its vote", () => {
+  it("a follower whose lease has not expired withholds its vote", () => {
     const { world, tick, ask } = cluster(2);
     world.elapsed.set([E - 1, E - 1]);
     expect(tick(A)).toEqual(["ask AB"]);
@@ -100,7 +103,7 @@ describe("a Raft election", () => {
     expect(answer(A, B)).toEqual(["A leads"]);
   });
 
-  it("the vote is split: two candidates of one term refuse each other, and each waits for a fresh timeout", () => {
+  it("in a split vote, two candidates of one term reject each other and each draws a new timeout", () => {
     const { world, tick, ask } = cluster(2);
     world.elapsed.set([E - 1, E - 1]);
     tick(A);
@@ -111,7 +114,7 @@ describe("a Raft election", () => {
     expect([...world.elapsed, ...world.timeout]).toEqual([0, 0, 2 * E - 1, 2 * E - 1]);
   });
 
-  it("with pre-vote whom a lease refused has no new term, so the next one wins", () => {
+  it("with pre-vote, a rejected candidate keeps its term, so the next one wins", () => {
     const { world, tick, ask, answer } = cluster(2, true);
     world.elapsed.set([E - 1, E - 1]);
     tick(A);
@@ -126,7 +129,7 @@ describe("a Raft election", () => {
     expect([...world.term]).toEqual([1, 1]);
   });
 
-  it("a voter votes once a term, and the dead leader's vote is missed: three of five must agree", () => {
+  it("a voter votes once per term, and three of five must agree although the leader is dead", () => {
     const { world, tick, ask, answer } = cluster(4);
     world.elapsed.set([E - 1, E, E - 1, E]);
     tick(A);
@@ -138,7 +141,7 @@ describe("a Raft election", () => {
   });
 });
 
-describe("Raft by laws", () => {
+describe("properties of the Raft model", () => {
   const settings = fc.record({
     members: fc.constantFrom(3, 5),
     heartbeat: fc.constantFrom(0.05, 0.1, 0.5),
@@ -163,7 +166,7 @@ describe("Raft by laws", () => {
     roundTrip: heartbeat / 100,
   });
 
-  it("a leader is found, never sooner than one tick short of the election timeout", () => {
+  it("a leader is elected, never sooner than one tick before the election timeout", () => {
     fc.assert(
       fc.property(settings, (drawn) => {
         const asked = of(drawn);
@@ -175,7 +178,7 @@ describe("Raft by laws", () => {
     );
   });
 
-  it("all times twice as long make the election twice as long", () => {
+  it("doubling all times doubles the duration of the election", () => {
     fc.assert(
       fc.property(settings, (drawn) => {
         const once = predict(PLATFORMS.etcd.incident(of(drawn), "kill"), 20).ttr;
@@ -189,13 +192,13 @@ describe("Raft by laws", () => {
     );
   });
 
-  it("a kill and a partition look alike to the followers", () => {
+  it("a kill and a partition look the same to the followers", () => {
     expect(predict(PLATFORMS.etcd.incident(PLATFORMS.etcd.defaults, "partition"), 500)).toEqual(
       predict(PLATFORMS.etcd.incident(PLATFORMS.etcd.defaults, "kill"), 500),
     );
   });
 
-  it("refuses settings with nobody to elect", () => {
+  it("rejects settings under which no election is possible", () => {
     expect(() => PLATFORMS.etcd.incident({ ...PLATFORMS.etcd.defaults, members: 2 }, "kill")).toThrow(
       /3 members, not 2/,
     );
@@ -205,21 +208,21 @@ describe("Raft by laws", () => {
   });
 });
 
-describe("Raft by numbers", () => {
+describe("statistics of the Raft model", () => {
   const INCIDENTS = 4000;
   const instant: SettingsOf<"etcd"> = { ...PLATFORMS.etcd.defaults, preVote: false, roundTrip: 1e-9 };
   const beyond = (times: readonly number[], value: number): number => times.filter((time) => time > value).length;
 
-  // The first candidate of three is refused just when it campaigns at tick E and the other one's tick comes later:
-  // both have E (1/E²), or it alone does and is out of phase ((1/E)(1 − 1/E) of the time): 1/E together.
-  it.each([3, 8, 10])("three members without pre-vote split the vote once in E = %i", (ticks) => {
+  // With three members, the first candidate is rejected exactly when it campaigns at tick E before the other's tick:
+  // either both drew E (1/E²), or only it did and it is out of phase ((1/E)(1 − 1/E)). The sum is 1/E.
+  it.each([3, 8, 10])("three members without pre-vote split the vote with probability 1/E, for E = %i", (ticks) => {
     const election = ticks * instant.heartbeat;
     const { ttd } = predict(PLATFORMS.etcd.incident({ ...instant, election }, "kill"), INCIDENTS);
     const share = beyond(ttd, 2 * election - instant.heartbeat) / INCIDENTS;
     expect(Math.abs(share - 1 / ticks)).toBeLessThan(4 * Math.sqrt((1 / ticks) * (1 - 1 / ticks) * (1 / INCIDENTS)));
   });
 
-  it.each([3, 5, 7])("%i members elect as the twin does that goes through the ticks by hand", (members) => {
+  it.each([3, 5, 7])("%i members elect like a tick-by-tick reference implementation", (members) => {
     const streams = new Streams(masterKey("by hand"), ["ticks"]);
     const byHand = Array.from({ length: INCIDENTS }, (_, replication) => {
       streams.replication(replication);
@@ -228,12 +231,12 @@ describe("Raft by numbers", () => {
     const { ttd } = predict(PLATFORMS.etcd.incident({ ...instant, members }, "kill"), INCIDENTS);
     for (let value = 0.9; value < 3; value += 0.02) {
       const apart = Math.abs(beyond(byHand, value) - beyond(ttd, value)) / INCIDENTS;
-      // Two-sample Kolmogorov-Smirnov at 0.001.
+      // Two-sample Kolmogorov-Smirnov test at the 0.001 level.
       expect(apart).toBeLessThan(1.95 * Math.sqrt(2 / INCIDENTS));
     }
   });
 
-  it("two nodes believe they lead in as many partitions as were measured", () => {
+  it("two nodes consider themselves leader in as many partitions as measured", () => {
     // etcd 3.4.23 with its defaults: in 30 of 40 partitions the old leader stepped down after the new one was elected.
     const { low, high } = clopperPearson(30, 40, 0.99);
     const model = PLATFORMS.etcd.incident({ ...PLATFORMS.etcd.defaults, preVote: false }, "partition");
@@ -257,7 +260,7 @@ describe("Raft by numbers", () => {
     expect(both / 1000).toBeLessThan(high);
   });
 
-  it("etcd was measured so: every setting and fault, no miss", () => {
+  it("matches the measurements of etcd for every setting and fault", () => {
     const judged = judgedOf(etcdReading);
     expect(judged.map(({ measured }) => `${measured.setting} ${measured.fault}`)).toEqual([
       "n3_hb100_et1000 sigkill_leader",

@@ -1,6 +1,9 @@
 import type { Stream } from "../../../../src/kernel/random/stream.js";
 
-/** The slow, obvious twin of the raft model: no pre-vote, no message takes any time, one tick after the other. */
+/**
+ * Simulates a Raft election tick by tick, as a simple reference for the model: no pre-vote and no message delay.
+ * Returns its duration in ticks.
+ */
 export function electionByHand(stream: Stream, members: number, ticks: number): number {
   const followers = Array.from({ length: members - 1 }, () => ({
     nextTick: stream.uniform(),

@@ -4,7 +4,7 @@ import type { Model } from "../../../../src/kernel/model.js";
 import { fieldView, layOut } from "../../../../src/kernel/world.js";
 import { Canon } from "../../../../src/solvers/markov/stateSpace/canon.js";
 
-/** Three nodes that may queue, with two parts each, and two slots that may be on a node. */
+/** Three nodes that can queue, with two components each, and two slots that can be on a node. */
 const NODES = [0, 1, 2];
 const layout = layOut([
   { name: "whole", size: 1, fields: { busy: "value", tickets: "label" } },
@@ -41,7 +41,9 @@ function numberOf(canon: Canon, { busy, failing, repairing, ...fields }: State):
   return canon.numberOf(cells, Int32Array.from([...failing, ...repairing]));
 }
 
-/** What can be said of a state without telling equal members apart, by putting everything into words and in order. */
+/**
+ * An independent canonical form: describes a state as sorted text that does not distinguish interchangeable members.
+ */
 function said({ busy, role, turn, failed, on, failing, repairing }: State): string {
   const node = (n: number) => {
     const parts = [2 * n, 2 * n + 1].map((p) => `${failed[p]}${failing[p]}`).sort();
@@ -52,14 +54,14 @@ function said({ busy, role, turn, failed, on, failing, repairing }: State): stri
   return `${busy} ${free.sort()} | ${on.map((n) => (n < 0 ? "none" : node(n))).sort()}`;
 }
 
-it("states that follow one another have one number exactly when they differ in who is who", () => {
+it("successive states get the same id exactly when they differ only by a permutation of members", () => {
   fc.assert(
     fc.property(fc.array(state, { minLength: 2, maxLength: 40 }), fc.infiniteStream(fc.nat(7)), (states, picks) => {
       const canon = new Canon(model, Int32Array.from([0, 6]));
       const numbers = new Map<string, number>();
       let now = states[0];
       for (const other of states) {
-        // Now and then all changes, mostly a thing or two, as in a step of a chain.
+        // Occasionally everything changes, but mostly one or two things, as in a transition of a chain.
         const keys = Object.keys(other) as (keyof State)[];
         const key = keys[picks.next().value as number];
         now = picks.next().value === 0 ? other : { ...now, [key]: other[key] };

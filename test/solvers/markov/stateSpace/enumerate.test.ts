@@ -44,7 +44,9 @@ interface Told extends Partial<Omit<Plant, "classes" | "standby">> {
   readonly factor?: number;
 }
 
-/** Nodes of one class, one slot unless told, everything but life and repair immediate. */
+/**
+ * Builds a cluster with one node class and, by default, one slot. Everything except lifetime and repair is immediate.
+ */
 function plant({ nodes, modes = [hardware], factor = 1, ...rest }: Told): Plant {
   return {
     classes: [{ name: "node", count: nodes, modes }],
@@ -76,7 +78,7 @@ function thrownBy(work: () => unknown): unknown {
 
 const relativeError = (value: number, known: number): number => Math.abs(value / known - 1);
 
-/** The 99.9 % interval of unavailability that a simulation of the true laws gives. */
+/** Returns the 99.9% confidence interval of unavailability from a simulation with the true distributions. */
 function simulated(told: Told) {
   const model = clusterModel(plant(told));
   const observation = { warmup: 2000 * HOUR, horizon: 50_000 * HOUR, rto: HOUR, rtoFrom: "disruption" } as const;
@@ -84,7 +86,7 @@ function simulated(told: Told) {
   return simulatedFigures(model, replicate(model, observation, asked), null, 0.999).unavailability;
 }
 
-/** Laws of a mean of 10 h with their transform g(s) = E[e^(−sR)]. */
+/** Repair distributions with a mean of 10 h, and their Laplace transforms g(s) = E[e^(−sR)]. */
 const MEAN = 10 * HOUR;
 const branches = [
   { weight: 0.9, mean: 5 * HOUR },
@@ -104,7 +106,7 @@ const repairs: Record<string, { law: Law; phases: PhaseChoice; transform: (s: nu
   },
 };
 
-describe("a pair with one crew, any repair law", () => {
+describe("a pair with one crew and any repair distribution", () => {
   const lambda = 1 / (100 * HOUR);
   const cold = (g: number) => 1 - 1 / (lambda * MEAN + g);
   function hot(g: number): number {
@@ -123,14 +125,14 @@ describe("a pair with one crew, any repair law", () => {
     const modes = [{ ...hardware, repair: law }];
     const g = transform(lambda);
 
-    it(`is solved exactly with ${name} repair and says that nothing was replaced`, () => {
+    it(`is solved exactly with ${name} repair and reports no approximation`, () => {
       expect(relativeError(unavailability({ nodes: 2, factor: 0, modes }, { phases }), cold(g))).toBeLessThan(1e-12);
       expect(relativeError(unavailability({ nodes: 2, factor: 1, modes }, { phases }), hot(g))).toBeLessThan(1e-12);
       expect(chainOf({ nodes: 2, modes }, { phases }).approximated).toEqual([]);
     });
   }
 
-  it("comes near a deterministic repair as phases are added, and names the replacement", () => {
+  it("approaches a deterministic repair as phases are added, and reports the approximation", () => {
     const modes = [{ ...hardware, repair: deterministic({ value: MEAN }) }];
     const error = (repair: number) =>
       relativeError(unavailability({ nodes: 2, factor: 0, modes }, { phases: { repair } }), 0.004814130076301);
@@ -141,7 +143,7 @@ describe("a pair with one crew, any repair law", () => {
     ]);
   });
 
-  it("is simulated with the deterministic law itself", () => {
+  it("is simulated with the true deterministic distribution", () => {
     const modes = [{ ...hardware, repair: deterministic({ value: MEAN }) }];
     for (const [factor, known] of [
       [0, 0.004814130076301],
@@ -155,11 +157,12 @@ describe("a pair with one crew, any repair law", () => {
 });
 
 /*
- * Cold standby that takes over at once, but only when the loss is declared after D; one crew. When a node begins to
- * serve, the other has just gone to repair or has an exponential repair left, so each turn is alike: it serves
- * 1/λ, is undetected E[D], and waits 1/μ with the chance that the repair outlasts both, λ/(λ + μ) · E[e^(−μD)].
+ * A cold standby takes over at once, but only when the failure is detected after D; there is one crew. When a node
+ * starts serving, the other has just gone to repair or has an exponential repair left, so all cycles are alike: a node
+ * serves for 1/λ, is undetected for E[D], and the service waits 1/μ with the probability that the repair outlasts both,
+ * λ/(λ + μ) · E[e^(−μD)].
  */
-describe("a detection that is not exponential", () => {
+describe("a non-exponential detection time", () => {
   const [lambda, mu, detection] = [1 / (100 * HOUR), 1 / (10 * HOUR), 2 * HOUR];
   const known = (g: number) => {
     const down = detection + ((lambda / (lambda + mu)) * g) / mu;
@@ -173,20 +176,23 @@ describe("a detection that is not exponential", () => {
     expect(relativeError(value, known((1 + (mu * detection) / k) ** -k))).toBeLessThan(1e-12);
   });
 
-  it("in ten phases stands for a fixed delay within the error of ten phases", () => {
+  it("approximates a fixed delay with ten phases, within the expected error", () => {
     const value = unavailability(told(deterministic({ value: detection })), { phases: { detect: 10 } });
     expect(relativeError(value, known((1 + (mu * detection) / 10) ** -10))).toBeLessThan(1e-12);
     expect(relativeError(value, known(Math.exp(-mu * detection)))).toBeLessThan(1e-3);
   });
 
-  it("is simulated as the fixed delay it is", () => {
+  it("is simulated as a true fixed delay", () => {
     const { low, high } = simulated(told(deterministic({ value: detection })));
     expect(low).toBeLessThan(known(Math.exp(-mu * detection)));
     expect(high).toBeGreaterThan(known(Math.exp(-mu * detection)));
   });
 });
 
-/** n units with a repair of their own: each is down a share q of the time, whatever the laws. */
+/**
+ * The unavailability of k of n independently repaired units, each down a fraction q of the time, whatever the
+ * distributions.
+ */
 function independent(n: number, k: number, q: number): number {
   let choose = 1;
   let sum = 0;
@@ -197,7 +203,7 @@ function independent(n: number, k: number, q: number): number {
   return sum;
 }
 
-describe("k of n with a crew for each", () => {
+describe("k of n with a crew for each node", () => {
   const told = (n: number, k: number, modes: readonly FailureModeSpec[] = [hardware]): Told => ({
     nodes: n,
     slots: n,
@@ -208,55 +214,53 @@ describe("k of n with a crew for each", () => {
   });
   const q = 10 / 110;
 
-  it.each(["match", 3, undefined] as const)(
-    "depends on the mean of a lognormal repair alone (phases: %s)",
-    (choice) => {
-      const modes = [{ ...hardware, repair: lognormal({ mean: MEAN, sigma: 0.75 }) }];
-      const phases = choice === undefined ? {} : { repair: choice };
-      expect(relativeError(unavailability(told(4, 2, modes), { phases }), independent(4, 2, q))).toBeLessThan(1e-9);
-    },
-  );
+  it.each(["match", 3, undefined] as const)("depends only on the mean of a lognormal repair (phases: %s)", (choice) => {
+    const modes = [{ ...hardware, repair: lognormal({ mean: MEAN, sigma: 0.75 }) }];
+    const phases = choice === undefined ? {} : { repair: choice };
+    expect(relativeError(unavailability(told(4, 2, modes), { phases }), independent(4, 2, q))).toBeLessThan(1e-9);
+  });
 
-  it("depends on the mean life alone, in Erlang phases too", () => {
+  it("depends only on the mean lifetime, also with Erlang phases", () => {
     const modes = [{ ...hardware, life: erlang({ mean: 100 * HOUR, stages: 3 }) }];
     expect(
       relativeError(unavailability(told(3, 2, modes), { phases: { fail: 3 } }), independent(3, 2, q)),
     ).toBeLessThan(1e-9);
   });
 
-  it("keeps every digit at 6e-19: 4 of 7, MTBF 8760 h, MTTR 0.1 h", () => {
+  it("keeps full precision at 6e-19: 4 of 7, MTBF 8760 h, MTTR 0.1 h", () => {
     const modes = [{ ...hardware, life: hours(8760), repair: hours(0.1) }];
     const known = independent(7, 4, 0.1 / 8760.1);
     expect(known).toBeCloseTo(5.943e-19, 21);
     expect(relativeError(unavailability(told(7, 4, modes)), known)).toBeLessThan(1e-12);
   });
 
-  it("merges equal nodes: n + 1 states, not 2^n", () => {
+  it("lumps identical nodes into n + 1 states instead of 2^n", () => {
     expect(chainOf(told(7, 4)).states).toBe(8);
   });
 
-  it("merges nodes with two ways to fail by how many have which", () => {
+  it("lumps nodes with two failure modes by the count in each mode", () => {
     const software = { ...hardware, name: "software", life: hours(50), repair: hours(1) };
     const one: Told = { nodes: 3, crews: Number.POSITIVE_INFINITY, modes: [hardware, software] };
-    // Up to two in repair: 1 + 2 + 3 ways to be. All three: 4 ways, of which two may have lost the slot either way.
+    // Up to two in repair: 1 + 2 + 3 states. All three: 4 states, two of which split by the mode that lost the slot.
     expect(chainOf(one).states).toBe(12);
     const rho = 10 / 100 + 1 / 50;
     expect(relativeError(unavailability(one), (rho / (1 + rho)) ** 3)).toBeLessThan(1e-12);
   });
 });
 
-describe("parts within a node", () => {
+describe("redundant components within a node", () => {
   const supplies = { count: 2, need: 1, swap: hours(5) };
   const modes = [{ ...hardware, name: "power", parts: supplies }];
 
-  it("merges dual power supplies: both work, one is being replaced, the node is in repair and one or none of them works", () => {
-    // A replacement under way goes on while the node is in repair: that is the fourth state.
+  it("lumps dual power supplies into four states: both working, one being replaced, and the node in repair with one or none working", () => {
+    // A replacement in progress continues while the node is in repair, which is the fourth state.
     expect(chainOf({ nodes: 1, modes }).states).toBe(4);
   });
 
-  it("is solved as by hand", () => {
-    // One node: 2 → 1 working at 2a, back at s, → node down at a. Down with the other's swap (s) still running, then
-    // without; the repair (m) renews what has failed. x2, x1, xa, xb by balance, x1 = 1.
+  it("matches the solution by hand", () => {
+    // One node goes from 2 to 1 working supplies at rate 2a, back at s, and down at a. It is down first with the other
+    // supply's swap (s) still running, then without; the repair (m) renews what has failed. x2, x1, xa and xb follow
+    // from the balance equations with x1 = 1.
     const [a, s, m] = [1 / 100, 1 / 5, 1 / 10];
     const xa = a / (s + m);
     const xb = (s * xa) / m;
@@ -266,13 +270,13 @@ describe("parts within a node", () => {
   });
 });
 
-/** The same model in which no member of any group is taken for another. */
+/** Returns the model with symmetry reduction disabled, by giving every member its own class. */
 function allDifferent(model: ClusterModel): ClusterModel {
   const groups = model.layout.groups.map((group) => ({ ...group, classes: Int32Array.from(group.classes.keys()) }));
   return { ...model, layout: { ...model.layout, groups } };
 }
 
-describe("a chain in which equal nodes are merged", () => {
+describe("a chain with identical nodes lumped", () => {
   const software = { ...hardware, name: "software", life: hours(50), repair: hours(1), needsCrew: false };
   const supplies = { ...hardware, name: "power", parts: { count: 2, need: 1, swap: hours(5) } };
   const takeover = { law: hours(0.1), coverage: 0.9, manual: hours(1) };
@@ -305,7 +309,7 @@ describe("a chain in which equal nodes are merged", () => {
     ],
     ["failures that nodes share", { nodes: 3, slots: 2, need: 2, factor: 0.5, modes: [{ ...hardware, beta: 0.2 }] }],
     ["parts that fail at once", { nodes: 2, modes: [{ ...supplies, beta: 0.1 }], takeover }],
-  ])("has the long run and the first outage of the one in which none are: %s", (_, told) => {
+  ])("has the same steady state and time to first outage as the unlumped chain: %s", (_, told) => {
     const model = clusterModel(plant(told));
     const [merged, whole] = [enumerate(model), enumerate(allDifferent(model))];
     expect(whole.states).toBeGreaterThan(1.5 * merged.states);
@@ -326,16 +330,16 @@ describe("a chain in which equal nodes are merged", () => {
 describe("the size of a chain", () => {
   const many: Told = { nodes: 6, slots: 5, need: 5, modes: [{ ...hardware, detection: hours(0.1) }] };
 
-  it("is limited with a message that says what to do", () => {
+  it("is limited, with an error message that says what to do", () => {
     expect(() => chainOf(many, { maxStates: 20 })).toThrow(TooManyStates);
     expect(() => chainOf(many, { maxStates: 20 })).toThrow(/more than 20 states.*simulate/);
   });
 
-  it("is limited for tens of thousands of nodes too", { tags: "deep" }, () => {
+  it("is also limited for tens of thousands of nodes", { tags: "deep" }, () => {
     expect(() => chainOf({ nodes: 50_000 }, { maxStates: 1 })).toThrow(TooManyStates);
   });
 
-  it("is no question where each of many pods may come back or not: 2¹⁰⁰ ways to lose a node are not walked", {
+  it("is refused early when many pods each may or may not recover, instead of enumerating 2¹⁰⁰ outcomes", {
     tags: "deep",
   }, () => {
     const takeover = { law: hours(0.1), coverage: 0.9, manual: hours(1) };
@@ -349,7 +353,7 @@ describe("the size of a chain", () => {
     expect(() => chainOf({ ...many, modes, crews: 3 }, { phases })).toThrow(/about \d{5,} states/);
   });
 
-  it("is forecast well: merged nodes in phases are counted as merged", () => {
+  it("is forecast accurately, taking the lumping of nodes in phases into account", () => {
     const modes = [{ ...hardware, detection: deterministic({ value: HOUR }) }];
     const told: Told = { nodes: 5, slots: 4, need: 4, crews: 2, modes };
     const phases = { detect: 6 };
@@ -359,14 +363,14 @@ describe("the size of a chain", () => {
     expect(Number(said?.[1]) / states).toBeLessThan(1.1);
   });
 
-  it("is told as it grows", () => {
+  it("is reported through the progress callback", () => {
     const seen: [number, number][] = [];
     chainOf({ ...many, slots: 5 }, { progress: (done, known) => seen.push([done, known]) });
     expect(seen.length).toBeGreaterThan(0);
     expect(seen.every(([done, known]) => done < known)).toBe(true);
   });
 
-  it("is never more than was forecast", () => {
+  it("never exceeds the forecast bound", () => {
     const modes = [{ ...hardware, detection: deterministic({ value: HOUR }) }];
     const plain = chainOf({ nodes: 3, modes }).states;
     const phased = chainOf({ nodes: 3, modes }, { phases: { detect: 3 } }).states;
@@ -375,33 +379,33 @@ describe("the size of a chain", () => {
   });
 });
 
-describe("a hyperexponential law", () => {
-  it("begins in each of its branches with its weight", () => {
+describe("a hyperexponential distribution", () => {
+  it("starts in each branch with that branch's weight", () => {
     const modes = [{ ...hardware, life: hyperexponential({ branches }) }];
     const chain = chainOf({ nodes: 1, modes }, { phases: { fail: "match" } });
-    // Working in one branch or the other, or in repair. One unit: A = MTTF/(MTTF + MTTR).
+    // The states are working in either branch, and in repair. For one unit, A = MTTF/(MTTF + MTTR).
     expect(chain.states).toBe(3);
     expect(relativeError(unavailability({ nodes: 1, modes }, { phases: { fail: "match" } }), 0.5)).toBeLessThan(1e-12);
   });
 });
 
-describe("states that are left for good", () => {
-  it("have no part in the long run", () => {
-    // A pair whose nodes cannot be mended ends with both broken.
+describe("transient and absorbing states", () => {
+  it("transient states have no steady-state probability", () => {
+    // A pair whose nodes cannot be repaired ends with both failed.
     const chain = chainOf({ nodes: 2, modes: [{ ...hardware, repair: never }] });
     expect(recurrentStates(chain)).toHaveLength(1);
     expect(longRunMean(steadyState(chain), levelVector(chain, DOWN))).toBe(1);
     expect(relativeError(meanTimeToFirstOutage(chain), 150 * HOUR)).toBeLessThan(1e-12);
   });
 
-  it("never fails, never down: no first outage", () => {
+  it("a system that never fails has no first outage", () => {
     const chain = chainOf({ nodes: 2, modes: [{ ...hardware, life: never }] });
     expect(chain.states).toBe(1);
     expect(meanTimeToFirstOutage(chain)).toBe(Number.POSITIVE_INFINITY);
     expect(mission(chain, HOUR)).toMatchObject({ downtime: 0, outages: 0, unreliability: 0 });
   });
 
-  it("are refused a long run when chance decides which set is never left", () => {
+  it("a chain with two closed classes has no steady state", () => {
     const fork: Chain = {
       ...chainOf({ nodes: 1 }),
       states: 3,
@@ -414,8 +418,8 @@ describe("states that are left for good", () => {
 });
 
 /*
- * Of a single unit, with a = 1/life, m = 1/repair and r = a + m, over a mission of length t:
- * downtime = a/r · (t − (1 − e^(−rt))/r), outages = a·(t − downtime), P(an outage) = 1 − e^(−at).
+ * For a single unit with a = 1/life, m = 1/repair and r = a + m, over a mission of length t: downtime = a/r · (t − (1 −
+ * e^(−rt))/r), outages = a·(t − downtime), P(an outage) = 1 − e^(−at).
  */
 describe("a mission", () => {
   function single(life: number, repair: number, t: number) {
@@ -429,7 +433,7 @@ describe("a mission", () => {
     ["by uniformization: few jumps", 100, 10, 1000],
     ["by squaring: 10⁹ jumps", 8760, 1e-5, 10_000],
     ["by squaring: stiff and rare", 1e6, 1e-3, 1e5],
-  ])("of one unit is as by hand, %s", (_, life, repair, t) => {
+  ])("of one unit matches the closed form, %s", (_, life, repair, t) => {
     const chain = chainOf({ nodes: 1, modes: [{ ...hardware, life: hours(life), repair: hours(repair) }] });
     const over = mission(chain, t * HOUR);
     const known = single(life * HOUR, repair * HOUR, t * HOUR);
@@ -438,7 +442,7 @@ describe("a mission", () => {
     expect(relativeError(over?.unreliability ?? 0, known.unreliability)).toBeLessThan(1e-9);
   });
 
-  it("that is long has the long run's rate of outages", () => {
+  it("has the steady-state outage rate if it is long", () => {
     const chain = chainOf({ nodes: 2 });
     const rate = longRunMean(steadyState(chain), riseRates(chain, levelVector(chain, DOWN)));
     const t = 1e9 * HOUR;

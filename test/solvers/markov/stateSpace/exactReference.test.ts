@@ -12,7 +12,7 @@ import { referencePlant } from "../../referenceSpecs.js";
 
 const HOUR = 3600;
 
-describe("the exact reading reproduces the reference models", () => {
+describe("the exact solver reproduces the reference models", () => {
   for (const [name, { model, parameters, exact }] of Object.entries(fixture.cases)) {
     it(`case ${name} to 1e-9`, { tags: name === "D1" ? "deep" : [] }, () => {
       const chain = enumerate(clusterModel(referencePlant(model, parameters)));
@@ -47,7 +47,7 @@ describe("the exact reading reproduces the reference models", () => {
     });
   }
 
-  it("merges interchangeable nodes: a six-node n+1 has 133 states", () => {
+  it("lumps interchangeable nodes, so that a six-node n+1 has 133 states", () => {
     const { model, parameters } = fixture.cases.L2;
     expect(enumerate(clusterModel(referencePlant(model, parameters))).states).toBe(133);
   });

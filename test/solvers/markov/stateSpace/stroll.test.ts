@@ -5,28 +5,28 @@ import { modelOf as modelIn } from "../../../cluster/membership/designed.js";
 
 const modelOf = (architecture, nodes) => modelIn(`architecture: ${architecture}\nnodes: ${nodes}`);
 
-describe("a chain that is too large", () => {
+describe("the early check for a chain that is too large", () => {
   it.each([
     ["n+1", 4],
     ["active-active", 4],
     ["quorum", 3],
     ["orchestrated", 3],
     ["training", 3],
-  ])("is never said to be one where it is not: %s of %d", (architecture, nodes) => {
+  ])("has no false positive, and detects a limit of a tenth of the size: %s of %d", (architecture, nodes) => {
     const model = modelOf(architecture, nodes);
     const { states } = enumerate(model);
     expect(isSurelyLarger(model, {}, states)).toBe(false);
     expect(isSurelyLarger(model, {}, Math.floor(states / 10))).toBe(true);
   });
 
-  it("is known for one long before as many states were met as are allowed", () => {
+  it("succeeds long before visiting as many states as the limit", () => {
     const model = modelOf("active-active", 8);
     let asked = 0;
     const goOn = () => ++asked * 500 < 100_000;
     expect(isSurelyLarger(model, { goOn }, 300_000)).toBe(true);
   });
 
-  it("is refused long before all that is allowed was followed", () => {
+  it("stops generation long before the limit is reached", () => {
     let followed = 0;
     const progress = (done) => {
       followed = done;

@@ -73,22 +73,22 @@ const elasticityOf = ({ insight }: { insight: Insight }, parameter: string) =>
   insight.sensitivity.find((one) => one.parameter === parameter)?.elasticity ?? 0;
 
 describe("elasticities", () => {
-  it("of one unit: 1 − U to its repair and −(1 − U) to its life", () => {
+  it("of one unit are 1 − U for its repair time and −(1 − U) for its lifetime", () => {
     const found = solved(plant({ nodes: 1 }));
     expect(elasticityOf(found, "repair of hardware")).toBeCloseTo(1 - 10 / 110, 12);
     expect(elasticityOf(found, "life of hardware")).toBeCloseTo(-(1 - 10 / 110), 12);
   });
 
   /*
-   * k of n units, each broken a share q = MTTR/(MTTF + MTTR): U = Σ_{j>n−k} C(n, j) qʲ (1 − q)ⁿ⁻ʲ, so that
-   * dU/dq = n C(n − 1, k − 1) qⁿ⁻ᵏ (1 − q)ᵏ⁻¹, and d ln q = (1 − q) d ln MTTR = −(1 − q) d ln MTTF.
+   * For k of n units, each down a fraction q = MTTR/(MTTF + MTTR): U = Σ_{j>n−k} C(n, j) qʲ (1 − q)ⁿ⁻ʲ, so dU/dq = n
+   * C(n − 1, k − 1) qⁿ⁻ᵏ (1 − q)ᵏ⁻¹, and d ln q = (1 − q) d ln MTTR = −(1 − q) d ln MTTF.
    */
   it.each([
     [3, 2, 8760, 1, 2],
     [3, 2, 100, 30, 1],
     [5, 3, 8760, 1, 3],
     [7, 4, 8760, 0.1, 4],
-  ])("of %i units of which %i are needed, life %d h, repair %d h: about %i", (n, k, life, repair, about) => {
+  ])("of %i units with %i needed, lifetime %d h and repair %d h, are about %i", (n, k, life, repair, about) => {
     const q = repair / (life + repair);
     const choose = (a: number, b: number) =>
       Array.from({ length: b }, (_, i) => (a - i) / (i + 1)).reduce((x, y) => x * y, 1);
@@ -126,7 +126,7 @@ describe("elasticities", () => {
     ["share of spare failures unseen", "unseen"],
   ];
 
-  it.each(parameters)("to %s is the slope of two solutions close by", (name, parameter) => {
+  it.each(parameters)("match a finite difference for %s", (name, parameter) => {
     const value = pair[parameter] as number;
     const step = 1e-4;
     const at = (factor: number) => Math.log(solved(plant({ ...pair, [parameter]: value * factor })).unavailability);
@@ -135,7 +135,7 @@ describe("elasticities", () => {
     expect(elasticityOf(solved(plant(pair)), name)).toBeCloseTo(slope, 6);
   });
 
-  it("to all durations together is none: a share of time does not depend on the clock", () => {
+  it("of all durations sum to zero, since a fraction of time does not depend on the time scale", () => {
     for (const phases of [{}, { repair: 3, detect: 2 }]) {
       const found = solved(plant(pair), phases);
       const durations = found.insight.sensitivity.filter(({ parameter }) => !parameter.startsWith("share"));
@@ -144,7 +144,7 @@ describe("elasticities", () => {
     }
   });
 
-  it("stretch all the phases of a law", () => {
+  it("scale all phases of a distribution together", () => {
     const slow = (factor: number) => ({
       ...mode("hardware", { life: 100 }),
       repair: lognormal({ mean: 10 * HOUR * factor, sigma: 0.8 }),
@@ -156,7 +156,7 @@ describe("elasticities", () => {
     expect(elasticityOf(at(1), "repair of hardware")).toBeCloseTo(slope, 6);
   });
 
-  it("of parameters that several faults share are named after all of them, once", () => {
+  it("name a parameter shared by several faults once, after all of them", () => {
     const [hardware, software] = [mode("hardware", {}), mode("software", { life: 50 })];
     const names = solved(plant({ nodes: 2, slots: 1 }, [hardware, { ...software, repair: hardware.repair }])).insight;
     expect(names.sensitivity.map(({ parameter }) => parameter).toSorted()).toEqual([
@@ -167,8 +167,8 @@ describe("elasticities", () => {
   });
 });
 
-describe("importance", () => {
-  it("of a node among 2 of 3 is Birnbaum's 2q(1 − q)", () => {
+describe("Birnbaum importance", () => {
+  it("of a node in 2 of 3 is 2q(1 − q)", () => {
     const q = 10 / 110;
     const [node] = solved(plant({ nodes: 3, need: 2 })).insight.importance;
     expect(node).toMatchObject({ component: "node", fault: null, count: 3 });
@@ -176,7 +176,7 @@ describe("importance", () => {
     expect(node!.birnbaum).toBeCloseTo(2 * q * (1 - q), 12);
   });
 
-  it("of what joins two nodes that must both agree on every write is all that the nodes leave", () => {
+  it("of the link between two nodes that must both confirm writes is the probability that both work", () => {
     const network = {
       racks: [
         { name: "a", nodes: 1 },
@@ -202,7 +202,7 @@ describe("importance", () => {
     expect(link!.birnbaum).toBeCloseTo((1 - q) ** 2, 12);
   });
 
-  it("tells the ways of failing apart: of two nodes in series each is all", () => {
+  it("is reported per failure mode, and is equal for all modes of two nodes in series", () => {
     const modes = [mode("hardware", {}), mode("software", { life: 50, repair: 1 })];
     const { unavailability, insight } = solved(plant({ nodes: 2, need: 2 }, modes));
     const q = 1 / (1 + 1 / (10 / 100 + 1 / 50));
@@ -216,19 +216,19 @@ describe("cut sets", () => {
   const found = (of: Plant) =>
     solved(of).insight.cutSets.map(({ faults, outage }) => `${faults.join(" + ")}: ${outage}`);
 
-  it("one server: any failure", () => {
+  it("of a single server are any one failure", () => {
     expect(found(plant({ nodes: 1 }))).toEqual(["hardware: lasting"]);
   });
 
-  it("2 of 3: no single fault, any two", () => {
+  it("of 2 of 3 are any two faults and no single one", () => {
     expect(found(plant({ nodes: 3, need: 2 }))).toEqual(["hardware + hardware: lasting"]);
   });
 
-  it("3 of 5: nothing under three", () => {
+  it("of 3 of 5 have no order below three", () => {
     expect(found(plant({ nodes: 5, need: 3 }))).toEqual([]);
   });
 
-  it("a pair that takes over: a gap, and a takeover that fails lasts", () => {
+  it("of a failover pair are a gap for one fault, and a lasting outage for two or a failed failover", () => {
     const pair = plant({ nodes: 2, slots: 1, detection: 0.1, takeover: 0.1, manual: 1, fails: 0.1 });
     expect(found(pair)).toEqual([
       "hardware: gap",
@@ -237,11 +237,11 @@ describe("cut sets", () => {
     ]);
   });
 
-  it("a pair that takes over at once has no gap", () => {
+  it("of a pair with instant failover have no gap", () => {
     expect(found(plant({ nodes: 2, slots: 1 }))).toEqual(["hardware + hardware: lasting"]);
   });
 
-  it("a common cause is a single point of failure, and classes are told apart", () => {
+  it("list a common cause as a single point of failure, and distinguish node classes", () => {
     const [old, young] = [mode("hardware", {}), mode("hardware", { life: 200 })];
     const classes = [
       { name: "old", count: 1, modes: [old] },
@@ -254,27 +254,27 @@ describe("cut sets", () => {
     ]);
   });
 
-  it("a service repaired in place goes with its node", () => {
+  it("list a fault that is repaired in place as a lasting outage", () => {
     const inPlace = { ...mode("application", {}), recovery: "in-place" as const, needsCrew: false };
     expect(found(plant({ nodes: 2, slots: 1 }, [inPlace]))).toContain("application: lasting");
   });
 });
 
-describe("a cluster of which the nodes may not all reach one another", () => {
+describe("a cluster with network partitions", () => {
   const insightFor = (file: string) => {
     const { design } = questionOf(`scenarios/reference/${file}`, {});
     const chain = enumerate(design.model);
     return insightOf(design.model, chain, steadyState(chain));
   };
 
-  it("two votes here and one there: any two votes, or a cut and a vote of the larger side", () => {
+  it("with votes split 2:1, fails on any two votes, or on a link and a vote of the larger side", () => {
     expect(insightFor("Q1.yaml").cutSets.map(({ faults }) => faults.join(" + "))).toEqual([
       "hardware + hardware",
       "hardware + link",
     ]);
   });
 
-  it("names its links, and durations together move nothing", () => {
+  it("names its links, and the elasticities of its durations sum to zero", () => {
     const { sensitivity } = insightFor("Q2.yaml");
     expect(sensitivity.map(({ parameter }) => parameter).toSorted()).toEqual([
       "life of hardware",
@@ -286,7 +286,7 @@ describe("a cluster of which the nodes may not all reach one another", () => {
   });
 });
 
-describe("what an insight is told in", () => {
+describe("the labels of an analysis", () => {
   it.each([
     "a-deletion-defeats-replicas",
     "a-host-that-is-down-is-not-lost",
@@ -295,7 +295,7 @@ describe("what an insight is told in", () => {
     "repaired-on-monday",
     "shared-storage-single-point-of-failure",
     "the-way-back-is-a-second-outage",
-  ])("are words, and no names of the code: %s", (name) => {
+  ])("are readable text rather than identifiers: %s", (name) => {
     const { model } = questionOf(`scenarios/essay/${name}.yaml`, {}).design;
     const { sensitivity, cutSets } = solvedInsight(model, { maxStates: 20_000 });
     const told = [...sensitivity.map(({ parameter }) => parameter), ...cutSets.flatMap(({ faults }) => faults)];

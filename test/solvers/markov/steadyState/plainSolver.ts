@@ -5,9 +5,9 @@ export interface Chain {
 }
 
 /**
- * Long-run mean of a reward: what is earned from one start in state 0 to the next, over the time that takes. Every
- * other state is taken out in turn, its earnings and its time handed to the states that lead to it in proportion to
- * how often they do, so nothing is ever subtracted. State 0 must be come back to.
+ * Returns the steady-state mean of a reward: the reward per regeneration cycle at state 0, divided by the cycle's
+ * length. Every other state is eliminated in turn, passing its reward and time to its predecessors in proportion, so
+ * nothing is subtracted. State 0 must be recurrent.
  */
 export function longRunMean(chain: Chain, reward: Float64Array): number {
   const time = new Float64Array(chain.states).fill(1);
@@ -16,7 +16,7 @@ export function longRunMean(chain: Chain, reward: Float64Array): number {
   return earned[0] / time[0];
 }
 
-/** Mean of what a reward earns until a set of states is reached, by the same elimination. */
+/** Returns the expected reward accumulated until a set of states is reached, by state elimination. */
 export function untilReached(chain: Chain, goal: Uint8Array, reward: Float64Array): number {
   if (goal[0] === 1) return 0;
   const earned = reward.slice();
@@ -25,8 +25,8 @@ export function untilReached(chain: Chain, goal: Uint8Array, reward: Float64Arra
 }
 
 /**
- * Takes every state but 0 and those of `kept` out, those with the fewest neighbours first. Rewards are rates while in
- * a state; each ends up as the reward rate of state 0. Returns the rate from state 0 to the states kept.
+ * Eliminates every state except 0 and those in `kept`, fewest neighbors first. Each reward rate ends up aggregated in
+ * state 0. Returns the rate from state 0 to the kept states.
  */
 function takeOut({ states, edges }: Chain, rewards: readonly Float64Array[], kept: Uint8Array): number {
   const out = Array.from({ length: states }, () => new Map<number, number>());
@@ -64,8 +64,8 @@ function takeOut({ states, edges }: Chain, rewards: readonly Float64Array[], kep
 }
 
 /**
- * What a reward is expected to earn in `time` hours from state 0: the transition matrix and the earnings of a short
- * step by the series of uniformization, then doubled until the step is the whole time.
+ * Returns the expected reward accumulated in `time` hours from state 0. It computes a short step by the uniformization
+ * series, then doubles it until it is the whole time.
  */
 export function expectedOver(chain: Chain, reward: Float64Array, time: number): number {
   const n = chain.states;
@@ -100,7 +100,7 @@ export function expectedOver(chain: Chain, reward: Float64Array, time: number): 
   return earned[0];
 }
 
-/** P(Poisson(mean) ≥ k), mean below 1, as a sum of what is above. */
+/** Returns P(Poisson(mean) ≥ k) for a mean below 1, by summing the upper terms. */
 function tail(mean: number, k: number): number {
   let term = Math.exp(-mean);
   for (let i = 1; i <= k; i++) term *= mean / i;

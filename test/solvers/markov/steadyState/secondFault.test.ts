@@ -14,7 +14,7 @@ const SETTINGS = { ...PLATFORMS.etcd.defaults, members: 5 };
 const FOLLOWERS = 4;
 const STRIKE = 5;
 
-/** etcd with five members whose leader is killed, and another member `after` seconds later: it ticks and answers no more. */
+/** Models five etcd members whose leader is killed, with another member going silent `after` seconds later. */
 function struckTwice(after: number, victim: number): Model<RaftWorld> {
   const model = PLATFORMS.etcd.incident(SETTINGS, "kill") as Model<RaftWorld>;
   const second = deterministic({ value: after });
@@ -26,7 +26,7 @@ function struckTwice(after: number, victim: number): Model<RaftWorld> {
         declare.cancel(RaftActivity.ANSWER, link);
       }
     }
-    // Nobody's term is later, so that it takes no request up.
+    // No other member has a later term, so this one ignores all requests.
     world.term[victim] = 1_000_000;
   }
   return {
@@ -44,11 +44,10 @@ function struckTwice(after: number, victim: number): Model<RaftWorld> {
 }
 
 /**
- * In the years a failover goes on when a member that stands by is lost meanwhile, and begins again when the one that
- * takes over is. The protocol knows no such difference: its timers run on, but all three members that are left must
- * now agree.
+ * In the long-term model, a failover continues if a standby is lost meanwhile, and restarts if the new leader is lost.
+ * The real protocol makes no such distinction: its timers keep running, but all three remaining members must now agree.
  */
-it("a second member lost at a random moment of an election: by how much the years are wrong", () => {
+it("bounds the long-term model's error when a second member is lost during an election", () => {
   const streams = new Streams(masterKey("second fault"), ["moment", "victim", "again"]);
   const first = new Simulation(PLATFORMS.etcd.incident(SETTINGS, "kill"), masterKey("second fault"));
   const { detection } = distil(PLATFORMS.etcd.incident(SETTINGS, "kill")) as Distilled;
@@ -64,10 +63,11 @@ it("a second member lost at a random moment of an election: by how much the year
     mean.restarts += (passed + detection.sample(streams.of(2))) / INCIDENTS;
     mean.passed += passed / INCIDENTS;
   }
-  // On the same draws: 0.15 s (a tenth) too early when it goes on, for it forgets that all that are left must agree.
+  // With common random numbers, continuing is 0.15 s (a tenth) too fast, because it ignores that all survivors must
+  // agree.
   expect(mean.played - mean.goesOn).toBeGreaterThan(0);
   expect(mean.played - mean.goesOn).toBeLessThan(0.2);
-  // Begun anew it is 0.5 s (a third) too late: never by more than the time that had passed.
+  // Restarting is 0.5 s (a third) too slow, and never by more than the time that had passed.
   expect(mean.restarts - mean.played).toBeGreaterThan(0);
   expect(mean.restarts - mean.played).toBeLessThan(mean.passed);
 });

@@ -16,7 +16,7 @@ import { meanTimeToFirstOutage } from "../../../../src/solvers/markov/transient/
 import { chainOf, type Edge, transitions } from "../../transitions.js";
 import { type Chain as PlainChain, longRunMean as plainMean } from "./plainSolver.js";
 
-/** Units that fail at rate a and are mended at rate m, each by itself: state = how many are broken. */
+/** Independent units that fail at rate a and are repaired at rate m. The state is the number of failed units. */
 function kOfN(n: number, a: number, m: number): Transitions {
   const edges = Array.from({ length: n }, (_, k): Edge[] => [
     [k, k + 1, (n - k) * a],
@@ -25,7 +25,7 @@ function kOfN(n: number, a: number, m: number): Transitions {
   return transitions(n + 1, edges.flat());
 }
 
-/** P(k of n units broken), each broken a share q of the time: C(n, k) qᵏ (1 − q)ⁿ⁻ᵏ. */
+/** Returns P(k of n units failed) for each k, if each is down a fraction q of the time: C(n, k) qᵏ (1 − q)ⁿ⁻ᵏ. */
 function binomial(n: number, q: number): number[] {
   let ways = 1;
   return Array.from({ length: n + 1 }, (_, k) => {
@@ -38,26 +38,26 @@ function largestError(values: ArrayLike<number>, known: ArrayLike<number>): numb
   return Math.max(...Array.from(known, (k, i) => Math.abs(values[i]! / k - 1)));
 }
 
-it("a mean lies among its values, whatever the probabilities add up to", () => {
+it("a steady-state mean stays within its values even if the probabilities do not sum to exactly 1", () => {
   const pi = Float64Array.of(0.7, 0.3 + 4e-15);
   expect(longRunMean(pi, Float64Array.of(1, 1))).toBe(1);
   expect(longRunMean(pi, Float64Array.of(1, 0.5))).toBeCloseTo(0.85, 12);
 });
 
-describe("sweeps and elimination", () => {
+describe("Gauss–Seidel and GTH elimination", () => {
   it.each([
     [7, 8760, 0.1],
     [12, 8760, 0.1],
     [20, 1000, 100],
     [30, 10, 100],
-  ])("give the product form of %i units, life %d h, repair %d h, each term to 1e-12", (n, life, repair) => {
+  ])("give the product form for %i units, lifetime %d h and repair %d h, each term to 1e-12", (n, life, repair) => {
     const chain = kOfN(n, 1 / life, 1 / repair);
     const known = binomial(n, repair / (life + repair));
     expect(largestError(bySweeps(chain)!, known)).toBeLessThan(1e-12);
     expect(largestError(byElimination(chain), known)).toBeLessThan(1e-12);
   });
 
-  it("reach 1e-18 and far below: 4 of 7 with 8760 h and 0.1 h", () => {
+  it("stay accurate below 1e-18: 4 of 7 with 8760 h and 0.1 h", () => {
     const down = (pi: Float64Array) => pi.subarray(4).reduce((sum, p) => sum + p, 0);
     const known = binomial(7, 0.1 / 8760.1)
       .slice(4)
@@ -69,7 +69,7 @@ describe("sweeps and elimination", () => {
     expect(Math.abs(down(byElimination(chain)) / known - 1)).toBeLessThan(1e-13);
   });
 
-  it("agree on any chain with rates over twelve decades, each probability to 1e-9, and the reader in test/ with both", () => {
+  it("agree with each other and the reference solver to 1e-9, on random chains with rates over twelve decades", () => {
     const rate = fc.double({ min: -6, max: 6, noNaN: true }).map((power) => 10 ** power);
     const chains = fc.integer({ min: 2, max: 25 }).chain((states) =>
       fc.record({
@@ -99,8 +99,8 @@ describe("sweeps and elimination", () => {
     expect(settled).toBeGreaterThan(200);
   });
 
-  it("settle on a chain that drifts away from its first state, too", () => {
-    // A queue of 800 places with more arrivals than services: P(k) grows as 1.1ᵏ.
+  it("also converge on a chain that drifts away from its first state", () => {
+    // A queue with 800 places and more arrivals than services: P(k) grows as 1.1ᵏ.
     const n = 800;
     const edges = Array.from({ length: n - 1 }, (_, k): Edge[] => [
       [k, k + 1, 1.1],
@@ -111,7 +111,7 @@ describe("sweeps and elimination", () => {
     expect(Math.abs(pi[500]! / pi[400]! / 1.1 ** 100 - 1)).toBeLessThan(1e-9);
   });
 
-  it("say so when sweeps do not settle: two halves that hardly ever meet", () => {
+  it("report non-convergence and fall back to elimination on a nearly decomposable chain", () => {
     const edges: Edge[] = [
       [0, 1, 1],
       [1, 0, 1],
@@ -126,11 +126,11 @@ describe("sweeps and elimination", () => {
   });
 });
 
-describe("on chains of clusters both can do", () => {
+describe("on cluster chains that both methods can solve", () => {
   it.each([
     ["active-active", "2"],
     ["active-passive", "2"],
-  ])("%s with %s nodes: every probability is the same to 1e-9", (architecture, nodes) => {
+  ])("%s with %s nodes: every probability agrees to 1e-9", (architecture, nodes) => {
     const { design } = questionOf(undefined, { architecture, nodes });
     const chain = enumerate(design.model);
     expect(chain.states).toBeLessThan(1500);
@@ -145,30 +145,33 @@ describe("mean time to the first outage", () => {
   /** Up while at least k of n units work. */
   const kUp = (n: number, k: number, a: number, m: number) => chainOf(kOfN(n, a, m), (broken) => n - broken < k);
 
-  it("of mirrored disks, 100 000 h and 10 h: 500 150 000 h (Silberschatz gives 500·10⁶)", () => {
+  it("of mirrored disks with 100,000 h and 10 h is 500,150,000 h (Silberschatz gives 500·10⁶)", () => {
     expect(meanTimeToFirstOutage(kUp(2, 1, 1 / 100_000, 1 / 10)) / 500_150_000).toBeCloseTo(1, 12);
   });
 
   /*
-   * Birth and death, from k to k + 1 broken: Tₖ = 1/bₖ + dₖ/bₖ · Tₖ₋₁, all positive; their sum over k = 0 … is the mean
-   * time until one more than n − k are broken.
+   * In a birth–death chain, the mean time from k to k + 1 failed is Tₖ = 1/bₖ + dₖ/bₖ · Tₖ₋₁, with all terms positive.
+   * Their sum is the mean time until more than n − k have failed.
    */
   it.each([
     [7, 4, 8760, 0.1],
     [12, 6, 50_000, 0.5],
     [5, 5, 1000, 10],
     [40, 2, 10, 3],
-  ])("of %i units of which %i are needed, life %d h, repair %d h", (n, k, life, repair) => {
-    let [total, step] = [0, 0];
-    for (let broken = 0; broken <= n - k; broken++) {
-      const birth = (n - broken) / life;
-      step = 1 / birth + (broken / repair / birth) * step;
-      total += step;
-    }
-    expect(Math.abs(meanTimeToFirstOutage(kUp(n, k, 1 / life, 1 / repair)) / total - 1)).toBeLessThan(1e-11);
-  });
+  ])(
+    "matches the birth–death formula for %i units with %i needed, lifetime %d h, repair %d h",
+    (n, k, life, repair) => {
+      let [total, step] = [0, 0];
+      for (let broken = 0; broken <= n - k; broken++) {
+        const birth = (n - broken) / life;
+        step = 1 / birth + (broken / repair / birth) * step;
+        total += step;
+      }
+      expect(Math.abs(meanTimeToFirstOutage(kUp(n, k, 1 / life, 1 / repair)) / total - 1)).toBeLessThan(1e-11);
+    },
+  );
 
-  it("is the same on a chain large enough for sweeps", () => {
+  it("also matches on a chain large enough for Gauss–Seidel", () => {
     const n = 600;
     let [total, step] = [0, 0];
     for (let broken = 0; broken <= 20; broken++) {
@@ -180,11 +183,11 @@ describe("mean time to the first outage", () => {
   });
 });
 
-it("a mean over the long run takes every state", () => {
+it("a steady-state mean weights every state", () => {
   expect(longRunMean(Float64Array.of(0.25, 0.75), Float64Array.of(4, 8))).toBe(7);
 });
 
-it("sweeps end where the roundings of thousands of states are all that changes", { tags: "deep" }, () => {
+it("Gauss–Seidel stops when only the rounding noise of thousands of states is left", { tags: "deep" }, () => {
   const job = {
     architecture: "training",
     nodes: 19,

@@ -2,7 +2,10 @@ import type { Chain } from "../../../../src/solvers/markov/stateSpace/chain.js";
 import { chainOf, type Edge, transitions } from "../../transitions.js";
 import { preciseGain } from "./preciseMission.js";
 
-/** Units that fail and are mended each by itself; in seconds. All is down while more than `spare` of a group are broken. */
+/**
+ * A group of units that fail and are repaired independently; times are in seconds. The system is down while more than
+ * `spare` units of any group have failed.
+ */
 export interface Group {
   readonly units: number;
   readonly life: number;
@@ -10,7 +13,7 @@ export interface Group {
   readonly spare: number;
 }
 
-/** Groups side by side: a state says how many are broken in each. */
+/** Builds the chain of several independent groups. A state gives the number of failed units in each. */
 export function independent(groups: readonly Group[]): Chain {
   const size = groups.reduce((product, { units }) => product * (units + 1), 1);
   const stride = groups.map((_, g) => groups.slice(0, g).reduce((product, { units }) => product * (units + 1), 1));
@@ -26,7 +29,10 @@ export function independent(groups: readonly Group[]): Chain {
   return chainOf(transitions(size, edges), (s) => groups.some(({ spare }, g) => broken(s, g) > spare));
 }
 
-/** P(down) at time t after all were new: a unit is broken with q = a/(a + m) · (1 − e^(−(a + m)t)), all independently. */
+/**
+ * Returns P(down) at time t after an all-new start. Each unit is independently down with q = a/(a + m) · (1 − e^(−(a +
+ * m)t)).
+ */
 function downAt(groups: readonly Group[], t: number): number {
   let down = 0;
   for (const { units, life, repair, spare } of groups) {
@@ -42,7 +48,10 @@ function downAt(groups: readonly Group[], t: number): number {
   return down;
 }
 
-/** Expected downtime in [0, time]: ∫ P(down) by Gauss and Legendre's rule of eight points in pieces that grow by 4 %. */
+/**
+ * Returns the expected downtime in [0, time]: ∫ P(down), by eight-point Gauss–Legendre quadrature on intervals that
+ * grow by 4%.
+ */
 export function expectedDowntime(groups: readonly Group[], time: number): number {
   let sum = 0;
   for (let to = time; to > time * 1e-20; to /= 1.04) {
@@ -63,7 +72,9 @@ const GAUSS = [
   [0.9602898564975363, 0.1012285362903763],
 ] as const;
 
-/** P(an outage by `time`): of no group by itself, each of them solved in integers of 900 digits. */
+/**
+ * Returns the probability of an outage by `time`, combining the independent groups, each solved in 900-bit arithmetic.
+ */
 export function outageBy(groups: readonly Group[], time: number): number {
   let any = 0;
   for (const { units, life, repair, spare } of groups) {

@@ -14,13 +14,10 @@ const GROUPS: Group[] = [
   { units: 20, life: 20_000 * HOUR, repair: 300 * HOUR, spare: 4 },
 ];
 
-it.each([HOUR, YEAR, 1e6 * YEAR])(
-  "a mission of 9261 states over %d s is as by the product of their chances",
-  (time) => {
-    const chain = independent(GROUPS);
-    expect(chain.states).toBe(9261);
-    const found = mission(chain, time, DOWN, steadyState(chain))!;
-    expect(Math.abs(found.downtime / expectedDowntime(GROUPS, time) - 1)).toBeLessThan(1e-9);
-    expect(Math.abs(found.unreliability / outageBy(GROUPS, time) - 1)).toBeLessThan(1e-9);
-  },
-);
+it.each([HOUR, YEAR, 1e6 * YEAR])("a mission of 9261 states over %d s matches the product form", (time) => {
+  const chain = independent(GROUPS);
+  expect(chain.states).toBe(9261);
+  const found = mission(chain, time, DOWN, steadyState(chain))!;
+  expect(Math.abs(found.downtime / expectedDowntime(GROUPS, time) - 1)).toBeLessThan(1e-9);
+  expect(Math.abs(found.unreliability / outageBy(GROUPS, time) - 1)).toBeLessThan(1e-9);
+});

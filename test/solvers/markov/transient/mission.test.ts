@@ -23,7 +23,7 @@ const YEAR = 8766 * HOUR;
 
 const relativeError = (value: number, known: number): number => (value === known ? 0 : Math.abs(value / known - 1));
 
-/** Downtime, outages, and outages of a chain that stays down, by one way. */
+/** Returns, by one method, the downtime, the outages, and the outages of the chain with absorbing down states. */
 function missionBy(elapse: Elapse, chain: Chain, time: number): number[] {
   const down = levelVector(chain, DOWN);
   const outages = riseRates(chain, down);
@@ -46,15 +46,15 @@ function expectSame(values: readonly number[], known: readonly number[]): void {
   for (const [i, value] of known.entries()) expect(relativeError(values[i], value), `figure ${i}`).toBeLessThan(1e-9);
 }
 
-/** Six services on eight nodes with two warm spares, as the reference models have it. */
+/** Six services on eight nodes with two warm spares, as in the reference models. */
 const eightNodes = (changes: object = {}) => ({
   ...{ nodes: 8, slots: 6, crews: 1, lam: 1 / 4383, mu: 1 / 8, det: 360, fo: 60, c: 0.975, man: 1, alpha: 0.5 },
   ...changes,
 });
 const eightNodePlant = (changes: object = {}) => clusterModel(referencePlant("slots", eightNodes(changes)));
 
-describe("every way to follow a chain agrees with integers of 900 digits to 1e-9", () => {
-  // With one set of states that lasts or several, states never reached, rates over twelve decades, times over fifteen.
+describe("every transient method agrees with 900-bit arithmetic to 1e-9", () => {
+  // Includes one or several closed classes, unreachable states, rates over twelve decades and times over fifteen.
   const rate = fc.double({ min: -6, max: 6, noNaN: true }).map((power) => 10 ** power);
   const questions = fc.integer({ min: 2, max: 8 }).chain((states) =>
     fc.record({
@@ -97,7 +97,7 @@ describe("every way to follow a chain agrees with integers of 900 digits to 1e-9
   });
 });
 
-describe("a mission of independent units, each group with repairs of its own speed", () => {
+describe("a mission of independent groups with different repair times", () => {
   const groups: Group[] = [
     { units: 12, life: 5000 * HOUR, repair: 10 * HOUR, spare: 2 },
     { units: 8, life: 1e5 * HOUR, repair: 10, spare: 1 },
@@ -110,25 +110,28 @@ describe("a mission of independent units, each group with repairs of its own spe
     ["an hour", HOUR],
     ["a month", YEAR / 12],
     ["a million years", 1e6 * YEAR],
-  ])("of 936 states for %s is as by the product of their chances", { tags: "deep" }, (_, time) => {
+  ])("of 936 states for %s matches the product form", { tags: "deep" }, (_, time) => {
     expect(chain.states).toBe(936);
     const found = mission(chain, time)!;
     expect(relativeError(found.downtime, expectedDowntime(groups, time))).toBeLessThan(1e-9);
     expect(relativeError(found.unreliability, outageBy(groups, time))).toBeLessThan(1e-9);
   });
 
-  it.each([HOUR / 60, HOUR, YEAR])("4 of 7 with 8760 h and 0.1 h, down 6e-19 of the time, over %d s", (time) => {
-    const rare: Group[] = [{ units: 7, life: 8760 * HOUR, repair: 0.1 * HOUR, spare: 3 }];
-    const small = independent(rare);
-    const [downtime, , unreliability] = missionBy(byImplicitSteps, small, time);
-    expect(relativeError(downtime, expectedDowntime(rare, time))).toBeLessThan(1e-9);
-    expect(relativeError(unreliability, outageBy(rare, time))).toBeLessThan(1e-9);
-    expectSame(figuresOf(small, time), missionBy(byImplicitSteps, small, time));
-  });
+  it.each([HOUR / 60, HOUR, YEAR])(
+    "is accurate for 4 of 7 with 8760 h and 0.1 h, down 6e-19 of the time, over %d s",
+    (time) => {
+      const rare: Group[] = [{ units: 7, life: 8760 * HOUR, repair: 0.1 * HOUR, spare: 3 }];
+      const small = independent(rare);
+      const [downtime, , unreliability] = missionBy(byImplicitSteps, small, time);
+      expect(relativeError(downtime, expectedDowntime(rare, time))).toBeLessThan(1e-9);
+      expect(relativeError(unreliability, outageBy(rare, time))).toBeLessThan(1e-9);
+      expectSame(figuresOf(small, time), missionBy(byImplicitSteps, small, time));
+    },
+  );
 });
 
-describe("implicit steps", () => {
-  /** A life of many stages beside a switch that flips 1e7 times as often; down at its end, for good. */
+describe("Euler extrapolation", () => {
+  /** A lifetime of many stages next to a switch that flips 1e7 times as often. The last state is down and absorbing. */
   function wear(stages: number, mean: number): Chain {
     const edges = Array.from({ length: stages }, (_, k): Edge[] => [
       [2 * k, 2 * k + 1, 1e7 / mean],
@@ -139,13 +142,13 @@ describe("implicit steps", () => {
     return chainOf(transitions(2 * stages + 1, edges.flat()), (s) => s === 2 * stages);
   }
 
-  it.each([0.05, 0.7, 1.3])("follow a life of ten stages to %d of its mean: P(10, 10t)", (t) => {
+  it.each([0.05, 0.7, 1.3])("follows a ten-stage lifetime to %d of its mean: P(10, 10t)", (t) => {
     const [, outages, unreliability] = missionBy(byImplicitSteps, wear(10, 1), t);
     expect(relativeError(outages, gammaP(10, 10 * t))).toBeLessThan(1e-9);
     expect(relativeError(unreliability, gammaP(10, 10 * t))).toBeLessThan(1e-9);
   });
 
-  it("say that they cannot, where stages are so many that errors add up; then the matrix is squared", {
+  it("gives up when errors accumulate over many stages, and matrix squaring takes over", {
     tags: "deep",
   }, () => {
     const chain = wear(30, 1);
@@ -154,14 +157,15 @@ describe("implicit steps", () => {
     expect(relativeError(mission(chain, 1)!.unreliability, gammaP(30, 30))).toBeLessThan(1e-9);
   });
 
-  it("need no long way to find that nothing is ever earned", () => {
+  it("quickly finds that a zero reward accumulates nothing", () => {
     const found = byImplicitSteps(wear(10, 1), 1e12, [new Float64Array(21)]);
     expect(found?.gained).toEqual([0]);
     expect(found?.chances[20]).toBeCloseTo(1, 9);
   });
 
-  it("find what two sets of states bring that are never left again, one of which works fast", () => {
-    // Once left, state 0 is never seen again. A share p goes where half of the time is earned, the rest where none is.
+  it("handles two closed classes, one of them very fast", () => {
+    // State 0 is transient. A fraction p goes to a class that earns half of the time, and the rest to one that earns
+    // nothing.
     const edges: Edge[] = [
       [0, 1, 1],
       [0, 3, 3],
@@ -171,13 +175,13 @@ describe("implicit steps", () => {
       [4, 3, 1e-3],
     ];
     const found = byImplicitSteps(transitions(5, edges), 1e6, [Float64Array.of(0, 1, 0, 0, 0)])!;
-    // The first stay in state 1 is half over when the two are even: p (t − 1/4) / 2 + p / 4e9.
+    // Starting in state 1 adds half of one stay there: p (t − 1/4) / 2 + p / 4e9.
     expect(relativeError(found.gained[0], ((1 / 4) * (1e6 - 1 / 4)) / 2 + 1 / 16e9)).toBeLessThan(1e-9);
     expect(found.chances.reduce((sum, chance) => sum + chance, 0)).toBeCloseTo(1, 11);
     expect(relativeError(found.chances[3] / found.chances[4], 1e-12)).toBeLessThan(1e-9);
   });
 
-  it("take no notice of states that are never reached", () => {
+  it("ignores unreachable states", () => {
     const reached = kUnits(3, 1 / 100, 1);
     const more = { ...reached, states: 60, firstEdge: new Int32Array(61).fill(reached.target.length) };
     more.firstEdge.set(reached.firstEdge);
@@ -188,7 +192,7 @@ describe("implicit steps", () => {
     );
   });
 
-  it("agree with uniformization and squaring on a cluster", { tags: "deep" }, () => {
+  it("agrees with uniformization and squaring on a cluster", { tags: "deep" }, () => {
     const chain = enumerate(eightNodePlant({ nodes: 4, slots: 3 }));
     for (const time of [HOUR, 30 * HOUR]) {
       const known = missionBy(byUniformization, chain, time);
@@ -200,7 +204,7 @@ describe("implicit steps", () => {
   });
 });
 
-/** A birth and death: so many of n units broken. */
+/** A birth–death chain on the number of failed units out of n. */
 const kUnits = (n: number, a: number, m: number) =>
   transitions(
     n + 1,
@@ -210,54 +214,54 @@ const kUnits = (n: number, a: number, m: number) =>
     ]).flat(),
   );
 
-describe("n+m of eight nodes: 882 states, detection in seconds, repair in hours, lives of months", () => {
+describe("n+m with eight nodes: 882 states, detection in seconds, repair in hours, lifetimes of months", () => {
   const chain = enumerate(eightNodePlant());
 
-  it("is no longer refused its mission", () => {
+  it("gets mission metrics", () => {
     expect(chain.states).toBe(882);
     const figures = exactFigures(eightNodePlant(), 10 * YEAR, { insight: false });
     expect(figures.mission?.downtime.mean).toBeGreaterThan(0);
     expect(figures.notes.join()).not.toContain("mission figures");
   });
 
-  it("is for some hours as uniformization has it", { tags: "deep" }, () => {
+  it("matches uniformization over a few hours", { tags: "deep" }, () => {
     const [downtime, outages, first] = missionBy(byImplicitSteps, chain, 8 * HOUR);
     expectSame([downtime, outages, first], missionBy(byUniformization, chain, 8 * HOUR));
   });
 
-  it("adds the long run's downtime and outages for each further year", { tags: "deep" }, () => {
+  it("adds the steady-state downtime and outages for each further year", { tags: "deep" }, () => {
     const pi = steadyState(chain);
     const down = levelVector(chain, DOWN);
     const [one, ten] = [mission(chain, YEAR)!, mission(chain, 1000 * YEAR)!];
     expect(relativeError((ten.downtime - one.downtime) / (999 * YEAR), longRunMean(pi, down))).toBeLessThan(1e-9);
     const rate = longRunMean(pi, riseRates(chain, down));
     expect(relativeError((ten.outages - one.outages) / (999 * YEAR), rate)).toBeLessThan(1e-9);
-    // All new, it is down a little later than in the long run: what is missing soon stays the same.
+    // Starting all new delays the first downtime a little, which leaves a constant deficit against the steady state.
     const missing = one.downtime - longRunMean(pi, down) * YEAR;
     expect(missing).toBeLessThan(0);
   });
 
-  it("loses its chance of no outage at one rate, and that adds up to the mean time to the first", {
+  it("has an exponentially decaying survival probability, consistent with the mean time to the first outage", {
     tags: "deep",
   }, () => {
     const mean = meanTimeToFirstOutage(chain);
     const spared = [1, 2, 3].map((times) => 1 - mission(chain, times * mean)!.unreliability);
     expect(relativeError(spared[1] ** 2, spared[0] * spared[2])).toBeLessThan(1e-8);
-    // P(none by t) = c·e^(−bt) but for the first hours, which count c · (1/b) within some of their length.
+    // P(no outage by t) = c·e^(−bt) except in the first hours, so the mean is c/b to within a few hours.
     const rate = Math.log(spared[0] / spared[1]) / mean;
     expect(relativeError(rate * mean, 1)).toBeLessThan(1e-2);
   });
 });
 
 describe("a mission", () => {
-  it("that begins down has had its outage, as the mean time to it says", () => {
+  it("that starts down has had an outage, consistent with a mean time to it of 0", () => {
     const chain = chainOf(kUnits(1, 1, 1), (broken) => broken === 0);
     expect(meanTimeToFirstOutage(chain)).toBe(0);
     expect(mission(chain, 5)?.unreliability).toBe(1);
   });
 
-  it("is refused where a large chain hardly mixes", () => {
-    // Four hundred pairs that flip all the time, with a way on to the next that is hardly ever taken.
+  it("is refused if a large chain mixes too slowly", () => {
+    // Four hundred pairs of states that flip constantly, each with a rarely taken transition to the next pair.
     const edges = Array.from({ length: 400 }, (_, k): Edge[] => [
       [2 * k, 2 * k + 1, 1e6],
       [2 * k + 1, 2 * k, 1e6],

@@ -15,7 +15,7 @@ import { DEFAULT_ASK } from "../../../../src/study/method/ask.js";
 
 const HOUR = 3600;
 
-describe("inverting a Laplace transform", () => {
+describe("Laplace transform inversion", () => {
   it.each([0.01, 0.5, 1, 3, 10])("gives e^−t and t²e^−t at %d", (t) => {
     expect(invertLaplace((re, im) => (re + 1) / ((re + 1) ** 2 + im ** 2), t)).toBeCloseTo(Math.exp(-t), 7);
     // 2/(s + 1)³
@@ -54,8 +54,9 @@ function server(life: number, repair: number) {
 }
 
 /*
- * Downtime by time T is at most x when uptime reaches T − x with no more than x down so far. By then the number of
- * failures is Poisson with mean a(T − x), and downtimes add up to a gamma time; if it begins down, there is one more.
+ * Downtime by time T is at most x exactly when uptime reaches T − x with no more than x of downtime. By then the number
+ * of failures is Poisson with mean a(T − x), and the downtimes sum to a gamma variate, with one more term if it starts
+ * down.
  */
 function atMost(x: number, T: number, life: number, repair: number): number {
   const mean = (T - x) / life;
@@ -68,14 +69,14 @@ function atMost(x: number, T: number, life: number, repair: number): number {
   return sum;
 }
 
-describe("downtime in a year", () => {
+describe("the distribution of downtime in a year", () => {
   it.each([
     [1000, 10],
     [8766, 1],
     [100_000, 24],
     [200, 1 / 60],
     [1e6, 1 / 3600],
-  ])("of one server, life %d h, repair %d h, is as by hand", (life, repair) => {
+  ])("of one server with lifetime %d h and repair %d h matches the closed form", (life, repair) => {
     const { chain, pi, down } = server(life, repair);
     const T = 8766;
     const thresholds = [0.01, 0.1, 1, 3].map((part) => part * Math.max(repair, (repair * T) / life));
@@ -92,13 +93,13 @@ describe("downtime in a year", () => {
       expect(Math.abs(found.within[i].mean - atMost(x, T, life, repair))).toBeLessThan(2e-7);
   });
 
-  it("is left to the simulation where the chain is large", () => {
+  it("is left to simulation if the chain is large", () => {
     const { design } = questionOf(undefined, { architecture: "n+1", nodes: "3" });
     const chain = enumerate(design.model);
     expect(occupation(chain, steadyState(chain), levelVector(chain, 0), YEAR, [60])).toBeNull();
   });
 
-  it("is the same solved and simulated, in every threshold, on a pair that takes over", () => {
+  it("is the same solved and simulated, at every threshold, for a failover pair", () => {
     const { scenario, design } = questionOf("scenarios/reference/L1.yaml", {});
     const exact = answer(scenario, design, { ...DEFAULT_ASK, method: "exact" }).yearlyDowntime!;
     const ask = { ...DEFAULT_ASK, method: "crude" as const, replications: 300, level: 0.999 };
@@ -116,8 +117,8 @@ describe("downtime in a year", () => {
   });
 });
 
-describe("what a double or the inversion cannot tell", () => {
-  it.each([0.5, 5, 50, 5000])("lies between bounds that hold, of a server that lives %d h", (life) => {
+describe("probabilities below the resolution of the inversion", () => {
+  it.each([0.5, 5, 50, 5000])("lie within valid bounds, for a server with a lifetime of %d h", (life) => {
     const { chain, pi, down } = server(life, 0.001 * life);
     const found = occupation(chain, pi, down, YEAR, [1, 60, HOUR, 24 * HOUR])!;
     let before = found.none;

@@ -1,14 +1,14 @@
 import type { Transitions } from "../../../../src/solvers/markov/stateSpace/chain.js";
 
-/** Digits after the binary point: 270 decimal ones. */
+/** Bits after the binary point, about 270 decimal digits. */
 const BITS = 900;
 const ONE = 1n << BigInt(BITS);
-/** Terms of the series for a step in which nothing is likely to happen: 2⁻⁸⁽ᵏ⁾/k! is below 2⁻⁹⁰⁰ long before. */
+/** Taylor terms for a step of norm at most 2⁻⁸. 2⁻⁸⁽ᵏ⁾/k! falls below 2⁻⁹⁰⁰ well before this. */
 const TERMS = 90;
 
 /**
- * What a chain that begins in state 0 gains in a time, by the plainest way there is, in integers of 900 binary digits: the
- * exponential of rates · time with the reward as one more column, by its series for a 2ᵐth of the time, squared m times. Slow.
+ * Returns the reward accumulated from state 0 by the simplest method, in 900-bit fixed point: the exponential of rates
+ * · time, with the reward as an extra column, by a Taylor series for 1/2ᵐ of the time squared m times. Slow.
  */
 export function preciseGain(chain: Transitions, time: number, reward: ArrayLike<number>): number {
   const size = chain.states + 1;
@@ -50,7 +50,7 @@ function product(a: readonly bigint[][], b: readonly bigint[][]): bigint[][] {
 
 const times = (a: bigint, b: bigint): bigint => (a * b) >> BigInt(BITS);
 
-/** Every double above 2⁻⁸⁴⁷ exactly. */
+/** Converts a double to fixed point, exactly for values above 2⁻⁸⁴⁷. */
 function fixed(x: number): bigint {
   let doublings = 0;
   for (let y = x; !Number.isInteger(y); y *= 2) {

@@ -10,8 +10,8 @@ import { preciseGain } from "./preciseMission.js";
 
 const relativeError = (value: number, known: number): number => (value === known ? 0 : Math.abs(value / known - 1));
 
-it("a chain that has forgotten its beginning gains and fails as integers of 900 digits say, to 1e-9", () => {
-  // What gets worse step by step is mended sooner, in one go; rates over eight decades, times over twelve.
+it("the long-horizon formulas match 900-bit arithmetic to 1e-9", () => {
+  // The system degrades in steps and is repaired faster, in one step. Rates span eight decades and times twelve.
   const between = (min: number, max: number) =>
     fc.integer({ min: 100 * min, max: 100 * max }).map((power) => 10 ** (power / 100));
   const questions = fc.integer({ min: 2, max: 7 }).chain((states) =>
@@ -49,7 +49,7 @@ it("a chain that has forgotten its beginning gains and fails as integers of 900 
   expect(answered).toBeGreaterThan(30);
 });
 
-it("a chain that goes round has not forgotten when it began, though long steps would blur it", () => {
+it("a cyclic chain is not taken to have mixed, although long implicit steps would damp its oscillation", () => {
   const stages = 100;
   const [perSecond] = erlangPhases(1, stages).rates;
   const round = transitions(
@@ -64,7 +64,7 @@ it("a chain that goes round has not forgotten when it began, though long steps w
   expect(relativeError(gain, bySquaring(round, 1000.25, [first]).gained[0])).toBeLessThan(1e-9);
 });
 
-it("tells the chance where nearly every fault meets the level, so that new things last hardly longer than the whole", () => {
+it("gives the hitting probability when nearly every fault is absorbing, so the decay rate is close to an exit rate", () => {
   const chain = transitions(3, [
     [0, 1, 0.01],
     [0, 2, 1],
